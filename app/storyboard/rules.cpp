@@ -107,6 +107,9 @@ class PictureCheck {
     if (std::none_of(problems_.begin(), problems_.end(), is_same)) problems_.push_back(std::move(problem));
   }
 
+  /// What a turn's runs do is the same in each language, so they are checked only in the first.
+  bool checks_runs() const { return board_.language() == i18n::Language::kEn; }
+
   scenario::Value value_at(size_t stop, const std::string& pointer) const {
     const trace::Trace& run = board_.run(stop);
     return trace::value_at(run.snapshot(board_.script().stops[stop].at), run.lock_path(), pointer);
@@ -223,7 +226,9 @@ class PictureCheck {
   }
 
   void check_outcomes(size_t stop) {
-    for (scenario::Problem& problem : check_choices(board_, stop)) add(std::move(problem));
+    if (checks_runs()) {
+      for (scenario::Problem& problem : check_choices(board_, stop)) add(std::move(problem));
+    }
     std::map<std::vector<std::string>, bool> harms;  // by what the picture takes from the run
     for (const AtStep& place : with_each_option(place_of(lesson_, board_.script(), stop))) {
       const script::Branch& branch = place.tried->branch;
@@ -242,6 +247,7 @@ class PictureCheck {
 
   void check_turn(size_t stop, const script::Turn& turn) {
     if (turn.kind != script::TurnKind::kVary) return check_outcomes(stop);
+    if (!checks_runs()) return;
     script::Experiment experiment(turn.vary);
     for (size_t slider = 0; slider < turn.vary.sliders.size(); ++slider) {
       for (const size_t position : {turn.vary.sliders[slider].positions() - 1, size_t{0}}) {

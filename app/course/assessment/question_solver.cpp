@@ -102,14 +102,13 @@ Moment last_change_of_answer(const CheckpointQuestion& question, const trace::Tr
 }
 
 /// Reads the value as a lesson's prediction would, so that a presented question has the same answer.
-void play_question(CheckpointQuestion& question) {
+void read_answer(CheckpointQuestion& question, const trace::Trace& trace) {
   const auto lesson = std::make_shared<Lesson>();
   lesson->beats.resize(2);
   Prediction& predict = lesson->beats[0].predict.emplace();
   predict.at = question.at;
   predict.moment = question.moment;
   lesson->beats[1].moment = question.deciding;
-  const trace::Trace trace = play::play_to_end(question.scenario);
   Evidence evidence(lesson, std::nullopt);
   evidence.read(trace, true);
   const std::optional<Answer>& answer = evidence.answer(0);
@@ -133,8 +132,8 @@ void play_question(CheckpointQuestion& question) {
   }
 }
 
-int64_t pictured_event(const scenario::Scenario& played, const Moment& moment) {
-  if (const auto index = script::first_moment(play::play_to_end(played), moment.until)) return *index;
+int64_t pictured_event(const trace::Trace& played, const Moment& moment) {
+  if (const auto index = script::first_moment(played, moment.until)) return *index;
   throw TemplateError(i18n::diagnostic("error.checkpoint.never_reached", "picture"));
 }
 
@@ -197,10 +196,11 @@ CheckpointQuestion solve_filled(const json& filled, uint64_t seed) {
   question.unit = std::max<int64_t>(1, filled.value("unit", int64_t{1}));
   question.moment = template_moment(filled, "until");
   question.deciding = template_moment(filled, "deciding");
-  play_question(question);
+  const trace::Trace played = play::play_to_end(question.scenario);
+  read_answer(question, played);
   if (filled.contains("picture")) {
     question.picture = template_moment(filled, "picture");
-    question.pictured = pictured_event(question.scenario, question.picture);
+    question.pictured = pictured_event(played, question.picture);
   }
   if (filled.contains("label")) question.label = scenario::text_from_json(filled.at("label"));
   question.right = answer_from_run(question);
