@@ -57,4 +57,7 @@ add_dependencies(bench_voting lockstep)
 add_custom_target(bench_export)  # likewise
 add_dependencies(bench_export lockstep)
 
+add_custom_target(bench_commands)  # likewise
+add_dependencies(bench_commands lockstep)
+
 add_custom_target(bench_build)  # a script that builds in a temporary folder
