@@ -5,6 +5,7 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/lecture_command.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "course/assessment/assignment.h"
 #include "course/assessment/homework_link.h"
@@ -45,6 +46,7 @@ int assignment_command(const AssignmentCommand& command) {
     if (!command.out.ends_with(".json"))
       return complain({bad_argument("--site", i18n::diagnostic("cli.assignment.site_needs_out"))});
   }
+  const ProgressLine progress(i18n::diagnostic("cli.working.lessons"));
   const auto assignment = requested_assignment(command);
   if (!assignment) return complain(assignment.problems());
   // The gradebook needs the assignment that the students received.

@@ -3,6 +3,8 @@
 
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/parallel_tasks.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "i18n/messages.h"
 
@@ -34,6 +36,9 @@ int book_command(const BookCommand& command) {
   } else {
     options.app = command.app;
   }
+  const std::string activity = i18n::diagnostic("cli.working.writing", command.out);
+  const ProgressLine progress(activity);
+  options.run_tasks = parallel_runner(activity);
   if (const auto problems = book::write_book(options); !problems.empty()) return complain(problems);
   print_notice(i18n::diagnostic("cli.book.written", (std::filesystem::path(command.out) / "index.html").string()));
   if (options.app_missing) print_notice(i18n::diagnostic("cli.book.app_missing", beside.string()));

@@ -1,5 +1,7 @@
 // `lockstep check`: verifies claims.
 #include <filesystem>
+#include <map>
+#include <mutex>
 #include <ostream>
 #include <variant>
 
@@ -8,6 +10,8 @@
 #include "cli/commands.h"
 #include "cli/lecture_command.h"
 #include "cli/live_check_command.h"
+#include "cli/parallel_tasks.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "course/authoring/check.h"
 #include "course/authoring/report_table.h"
@@ -115,6 +119,27 @@ void add_picture_problems(course::LessonReport& report) {
     list.push_back(std::move(problem));
 }
 
+course::CourseReport check_files(const std::vector<std::string>& files, trace::Language language,
+                                 std::vector<std::string>& warnings) {
+  std::mutex mutex;
+  std::map<std::string, std::vector<std::string>> warnings_by_file;
+  const auto on_scenario = [&](const course::Lesson& lesson, const trace::Trace& played, const trace::Ending& ending) {
+    std::vector<std::string> own;
+    warn_of_vacuous_claims(lesson, played, ending, language, own);
+    const std::scoped_lock lock(mutex);
+    warnings_by_file[lesson.file] = std::move(own);
+  };
+  course::CourseReport report =
+      course::check_all(files, on_scenario, parallel_runner(i18n::diagnostic("cli.working.claims")));
+  for (const course::LessonReport& checked : report.scenarios) {
+    const std::vector<std::string>& own = warnings_by_file[checked.file];
+    warnings.insert(warnings.end(), own.begin(), own.end());
+  }
+  const base::TaskRunner run_tasks = parallel_runner(i18n::diagnostic("cli.working.pictures"));
+  run_tasks(report.lessons.size(), [&](size_t index) { add_picture_problems(report.lessons[index]); });
+  return report;
+}
+
 }  // namespace
 
 int check_command(const CheckCommand& command) {
@@ -128,12 +153,10 @@ int check_command(const CheckCommand& command) {
     return complain({bad_argument(command.jobs ? "--jobs" : "--out", i18n::diagnostic("cli.error.needs_live"))});
   }
   std::vector<std::string> warnings;
+  std::optional<ProgressLine> progress(std::in_place, i18n::diagnostic("cli.working.claims"));
   const TeachingFileReport teaching = check_teaching_files(command.files, files.value(), command.language);
-  course::CourseReport report =
-      course::check_all(files.value(), [&](const auto& lesson, const auto& played, const auto& ending) {
-        warn_of_vacuous_claims(lesson, played, ending, command.language, warnings);
-      });
-  for (course::LessonReport& lesson : report.lessons) add_picture_problems(lesson);
+  const course::CourseReport report = check_files(files.value(), command.language, warnings);
+  progress.reset();
   const auto problems = put_out({}, [&](std::ostream& out) {
     out << teaching.text;
     for (const course::LessonReport& one : report.scenarios) write_scenario_report(one, command.language, out);

@@ -3,6 +3,7 @@
 #include <system_error>
 
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "i18n/messages.h"
 #include "platform/interruption.h"
 #include "platform/output.h"
@@ -20,10 +21,12 @@ Problem bad_argument(const std::string& argument, const std::string& message) {
 
 std::vector<Problem> put_out(const std::string& path, const std::function<void(std::ostream&)>& write) {
   if (!path.empty() && path != kStandardStream) {
+    const ProgressLine progress(i18n::diagnostic("cli.working.writing", path));
     const RemovedOnInterruption half_written(scenario::part_of(path));
     const std::optional<Problem> problem = scenario::write_file(path, write);
     return problem ? std::vector<Problem>{*problem} : std::vector<Problem>{};
   }
+  const ProgressLine::Pause pause;
   errno = 0;
   write(std::cout);
   std::cout.flush();
@@ -36,6 +39,7 @@ std::vector<Problem> put_out(const std::string& path, const std::function<void(s
 
 int complain(const std::vector<Problem>& problems) {
   constexpr size_t kTold = 10;  // More would push the first ones, which mostly cause the others, out of sight.
+  const ProgressLine::Pause pause;
   int code = kExitInput;
   for (size_t i = 0; i < problems.size(); ++i) {
     if (i < kTold) std::cerr << "lockstep: " << scenario::describe(problems[i]) << "\n";
@@ -48,7 +52,10 @@ int complain(const std::vector<Problem>& problems) {
 int exit_code_for(const std::vector<Problem>& problems) { return problems.empty() ? kExitDone : complain(problems); }
 int exit_code_for(const std::optional<Problem>& problem) { return problem ? complain({*problem}) : kExitDone; }
 
-void print_notice(const std::string& text) { std::cerr << "lockstep: " << text << "\n"; }
+void print_notice(const std::string& text) {
+  const ProgressLine::Pause pause;
+  std::cerr << "lockstep: " << text << "\n";
+}
 
 Problem missing_part(const std::string& what, Part part) {
   constexpr const char* kKeys[] = {"cli.missing.live", "cli.missing.classroom", "cli.missing.export"};

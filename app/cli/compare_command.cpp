@@ -4,6 +4,7 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/playing.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "cli/subject.h"
 #include "compare/comparison.h"
@@ -63,7 +64,7 @@ int compare_command(const CompareCommand& command) {
   if (!command.out.empty()) {
     if (const auto problem = scenario::output_problem(command.out)) return complain({*problem});
   }
-  Result<course::Opened> opened = course::open_file(command.file);
+  Result<course::Opened> opened = open_input(command.file);
   if (!opened) return complain(opened.problems());
   const Result<trace::Trace> recorded = recording_of(opened.value(), live);
   if (!recorded) return complain(recorded.problems());
@@ -78,6 +79,7 @@ int compare_command(const CompareCommand& command) {
   if (scenario::has_masked_hash(recorded.value().header().scenario)) {
     return complain({bad_argument(command.file, i18n::diagnostic("cli.error.compare_masked"))});
   }
+  const ProgressLine progress(i18n::diagnostic("cli.working.comparing"));
   const play::Comparison comparison = play::compare(recorded.value());
   const auto problems =
       put_out({}, [&](std::ostream& out) { write_comparison(comparison, recorded.value(), command.language, out); });

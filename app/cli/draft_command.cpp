@@ -6,6 +6,7 @@
 
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "cli/subject.h"
 #include "course/authoring/own_lessons.h"
@@ -33,13 +34,14 @@ int draft_command(const DraftCommand& command) {
   if (!command.out.empty()) {
     if (const auto problem = scenario::output_problem(command.out)) return complain({*problem});
   }
-  Result<course::Opened> opened = course::open_file(command.file);
+  Result<course::Opened> opened = open_input(command.file);
   if (!opened) return complain(opened.problems());
   course::DraftHead head;
   if (const auto& lesson = opened.value().lesson)
     head = {.title = lesson->title, .group = lesson->group, .builds_on = {lesson->id}};
   const Result<trace::Trace> story = run_of(opened.value(), command.variant);
   if (!story) return complain(story.problems());
+  const ProgressLine progress(i18n::diagnostic("cli.working.drafting"));
   const auto about_file = [&](std::vector<Problem> problems) {
     for (Problem& problem : problems) problem.file = problem.file.empty() ? command.file : problem.file;
     return complain(problems);
@@ -47,6 +49,7 @@ int draft_command(const DraftCommand& command) {
   if (command.out.empty()) {
     const Result<std::string> kept = course::keep_draft(story.value(), head);
     if (!kept) return about_file(kept.problems());
+    const ProgressLine::Pause pause;
     std::cout << kept.value() << std::endl;
     return kExitDone;
   }

@@ -1,6 +1,7 @@
 // `lockstep draw`: exports one image of a run.
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "cli/slides_command.h"
 #include "course/assessment/checkpoint_lesson.h"
@@ -25,6 +26,7 @@ using scenario::Result;
 namespace {
 
 int checkpoint_storyboard_command(const DrawCommand& command) {
+  const ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
   const auto checkpoint = course::make_checkpoint(command.file.substr(course::kCheckpointScheme.size()),
                                                   command.seed.value_or(lecture::kDefaultCheckpointSeed));
   if (!checkpoint) return complain(checkpoint.problems());
@@ -40,8 +42,9 @@ int storyboard_command(const DrawCommand& command) {
     if (!value.empty()) return complain({bad_argument(name, i18n::diagnostic("cli.draw.not_with_storyboard"))});
   }
   if (is_checkpoint) return checkpoint_storyboard_command(command);
-  Result<course::Opened> opened = course::open_file(command.file);
+  Result<course::Opened> opened = open_input(command.file);
   if (!opened) return complain(opened.problems());
+  const ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
   const auto& lesson = opened.value().lesson;
   const bool is_plain_run = lesson == nullptr && opened.value().challenge == nullptr;
   const bool is_variant = lesson != nullptr && !command.variant.empty();
@@ -83,8 +86,9 @@ int draw_command(const DrawCommand& command) {
   const Result<picture::Format> format = picture::format_of(command.out);
   if (!format) return complain(format.problems());
   if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
-  Result<course::Opened> opened = course::open_file(command.file);
+  Result<course::Opened> opened = open_input(command.file);
   if (!opened) return complain(opened.problems());
+  const ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
   if (names_step(command.at)) return draw_step(command, opened.value());
   const Result<trace::Trace> trace =
       trace_of(opened.value(), {.file = command.file, .variant = command.variant, .language = command.language});

@@ -10,6 +10,7 @@
 
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "course/catalog/opening.h"
 #include "explore/applicability.h"
@@ -19,7 +20,6 @@
 #include "explore/verdict.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
-#include "platform/terminal.h"
 #include "play/counterexample/story.h"
 #include "scenario/ignored_options.h"
 #include "scenario/reading.h"
@@ -162,22 +162,15 @@ void write_workers(const trace::Snapshot& end, trace::Language language, std::os
 
 /// Reports progress in place on a terminal, and otherwise as a line every few seconds.
 void run(explore::Search& search, i18n::Language language) {
-  const bool shows = terminal::is_terminal(terminal::Stream::kError);
-  constexpr auto kLineInterval = std::chrono::seconds(2);
-  auto reported = std::chrono::steady_clock::now();
+  constexpr auto kLogInterval = std::chrono::seconds(2);
+  ProgressLine line(i18n::tr(language, "cli.working.searching"), kLogInterval);
   while (search.advance(kSlice)) {
-    const auto now = std::chrono::steady_clock::now();
-    if (!shows && now - reported < kLineInterval) continue;
-    reported = now;
     const explore::Progress progress = search.progress();
-    std::cerr << (shows ? "\r" : "")
-              << i18n::tr(language, "cli.explore.progress", progress.explored, progress.worlds, progress.depth,
-                                  progress.bytes >> 20);
-    if (const auto expected = search.worlds_expected())
-      std::cerr << i18n::tr(language, "cli.explore.estimate", *expected);
-    std::cerr << (shows ? "\033[K" : "\n") << std::flush;
+    std::string text = i18n::tr(language, "cli.explore.progress", progress.explored, progress.worlds, progress.depth,
+                                progress.bytes >> 20);
+    if (const auto expected = search.worlds_expected()) text += i18n::tr(language, "cli.explore.estimate", *expected);
+    line.set(std::move(text));
   }
-  if (shows) std::cerr << "\r\033[K";
 }
 
 /// `bounds_lesson`: the limit is the default for built-in lessons.

@@ -8,6 +8,7 @@
 #include "cli/commands.h"
 #include "cli/grade_batch.h"
 #include "cli/grade_exercise.h"
+#include "cli/progress_line.h"
 #include "grade/batch_report.h"
 #include "grade/diagnosis/causes.h"
 #include "grade/grade_run.h"
@@ -39,37 +40,6 @@ struct GradeCommand {
 };
 
 #if LOCKSTEP_WITH_LIVE
-/// Shows how far the search is: in place on a terminal, and otherwise as a line every ten seconds.
-class SearchMeter {
- public:
-  void show(grade::SearchProgress progress, i18n::Language language) {
-    const TimeUs now = live::monotonic_us();
-    if (progress.done == 0 || progress.done == progress.total || progress.done == shown_done_) return;
-    if (!in_place_ && now - shown_us_ < 10 * kSecond) return;
-    shown_done_ = progress.done;
-    shown_us_ = now;
-    clear();
-    const std::string line = i18n::tr(language, "grade.search_progress", progress.done, progress.total);
-    std::cerr << line << (in_place_ ? "\r" : "\n") << std::flush;
-    if (in_place_) width_ = line.size();
-  }
-  void show_in_place(const std::string& line) {
-    if (!in_place_) return;
-    std::cerr << line << "\r" << std::flush;
-    width_ = line.size();
-  }
-
-  void clear() {
-    if (width_ > 0) std::cerr << std::string(std::exchange(width_, 0), ' ') << "\r" << std::flush;
-  }
-
- private:
-  bool in_place_ = terminal::is_terminal(terminal::Stream::kError);
-  int shown_done_ = 0;
-  TimeUs shown_us_ = 0;
-  size_t width_ = 0;
-};
-
 std::string language_option(const GradeCommand& command) {
   if (command.language == locale_language()) return {};
   return command.language == i18n::Language::kEn ? " --lang en" : " --lang zh";
@@ -97,7 +67,9 @@ int follow_grading(const GradeCommand& command, grade::Report& report) {
   live::EndingSignals signals;
   const grade::GradeRun run(command.run);
   size_t printed = 0;
-  SearchMeter meter;
+  constexpr auto kLogInterval = std::chrono::seconds(10);
+  ProgressLine progress(i18n::tr(command.language, "cli.working.grading"), kLogInterval);
+  int searched = 0;
   const bool prints_cases = command.format == GradeFormat::kText && command.verbose;
   size_t printed_notes = 0;
   for (bool finished = false; !finished; live::sleep_us(50000)) {
@@ -106,24 +78,25 @@ int follow_grading(const GradeCommand& command, grade::Report& report) {
     report = run.report();
     const std::vector<i18n::Text>& notes = report.adaptation.notes;
     if (prints_cases && printed_notes < notes.size()) {
+      const ProgressLine::Pause pause;
       for (; printed_notes < notes.size(); ++printed_notes)
         std::cout << notes[printed_notes].in(command.language) << "\n";
       std::cout << "\n" << std::flush;
     }
     for (; printed < report.cases.size(); ++printed) {
       const grade::CaseResult& result = report.cases[printed];
-      meter.clear();
       if (prints_cases) {
+        const ProgressLine::Pause pause;
         const std::string text = grade::case_text(result, command.language, platform::program_command());
         std::cout << (grade::shares_next_reason(report, printed) ? text.substr(0, text.find('\n') + 1) : text)
                   << std::flush;
-      } else {
-        meter.show_in_place(grade::label_of(result.verdict, command.language) + "  " + result.id);
+      } else if (terminal::is_terminal(terminal::Stream::kError)) {
+        progress.set(grade::label_of(result.verdict, command.language) + "  " + result.id);
       }
     }
-    meter.show(report.search, command.language);
+    if (report.search.done != std::exchange(searched, report.search.done) && searched < report.search.total)
+      progress.set(i18n::tr(command.language, "grade.search_progress", searched, report.search.total));
   }
-  meter.clear();
   return 0;
 }
 

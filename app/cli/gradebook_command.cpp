@@ -5,6 +5,7 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/lecture_command.h"
+#include "cli/progress_line.h"
 #include "course/assessment/gradebook_report.h"
 #include "export/unicode_folding.h"
 #include "i18n/messages.h"
@@ -20,14 +21,23 @@ struct GradebookCommand {
   i18n::Language language = i18n::Language::kEn;
 };
 
-int gradebook_command(const GradebookCommand& command) {
-  const auto assignment = load_named_assignment(command.assignment);
-  if (!assignment) return complain(assignment.problems());
+scenario::Result<assessment::Gradebook> score_hand_ins(const assessment::Assignment& assignment,
+                                                       const std::string& folder) {
   assessment::FoldName fold;
 #if LOCKSTEP_WITH_EXPORT
   fold = picture::folded_text;
 #endif
-  const auto book = assessment::make_gradebook(assignment.value(), command.folder, fold);
+  ProgressLine progress(i18n::diagnostic("cli.working.scoring"));
+  return assessment::make_gradebook(assignment, folder, fold, [&](int64_t done, int64_t all) {
+    progress.set_share(done, all);
+    return true;
+  });
+}
+
+int gradebook_command(const GradebookCommand& command) {
+  const auto assignment = load_named_assignment(command.assignment);
+  if (!assignment) return complain(assignment.problems());
+  const auto book = score_hand_ins(assignment.value(), command.folder);
   if (!book) return complain(book.problems());
   for (const scenario::Problem& problem : book.value().problems) {
     std::error_code error;

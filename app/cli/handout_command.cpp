@@ -1,5 +1,6 @@
 // `lockstep draw --handout`: lessons on paper.
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "i18n/messages.h"
 
 #if LOCKSTEP_WITH_EXPORT
@@ -20,6 +21,7 @@ int handout_command(const HandoutCommand& command) {
   if (!format || format.value() != picture::Format::kPdf)
     return complain({bad_argument("--out " + command.out, i18n::diagnostic("cli.draw.needs_pdf"))});
   if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
+  const ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
   const auto pdf = picture::handout_of_files(
       command.files, command.seed.value_or(lecture::kDefaultCheckpointSeed),
       {.language = command.language, .answers = command.answers, .answer_sheet = command.answer_sheet});

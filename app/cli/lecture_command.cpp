@@ -1,5 +1,6 @@
 // `lockstep lecture`: lists the lecture plans, or prints the speaker notes of one.
 #include "cli/lecture_command.h"
+#include "cli/progress_line.h"
 #include "course/assessment/homework_link.h"
 
 #include <filesystem>
@@ -85,6 +86,7 @@ scenario::Result<std::string> lecture_text(const LectureCommand& command) {
 }
 
 int lecture_command(const LectureCommand& command) {
+  const ProgressLine progress(i18n::diagnostic("cli.working.lessons"));
   const auto text = lecture_text(command);
   if (!text) return complain(text.problems());
   return exit_code_for(put_out(command.out, [&](std::ostream& out) { out << text.value(); }));

@@ -83,7 +83,7 @@ int play_in_language(PlayCommand command, bool language_chosen) {
   if (!command.out.empty() && command.out != kStandardStream) {
     if (const auto problem = scenario::output_problem(command.out)) return complain({*problem});
   }
-  Result<course::Opened> opened = course::open_file(command.file);
+  Result<course::Opened> opened = open_input(command.file);
   if (!opened) return complain(opened.problems());
   if (const auto& lesson = opened.value().lesson; lesson && !language_chosen)
     command.language = lesson->only_language.value_or(command.language);

@@ -1,6 +1,7 @@
 #include <iostream>
 
 #include "cli/playing.h"
+#include "cli/progress_line.h"
 #include "cli/subject.h"
 #include "i18n/messages.h"
 #include "platform/interruption.h"
@@ -47,14 +48,15 @@ Result<trace::Trace> play_for_real(const scenario::Scenario& scenario, const cou
   options.connect = target.connect;
   options.redis = target.redis;
   options.stops_on_stall = true;
+  std::optional<ProgressLine> progress(std::in_place, i18n::tr(command.language, "cli.working.starting"));
   if (terminal::is_terminal(terminal::Stream::kError)) {
     options.on_event = [&](const trace::Trace& trace, int64_t index) {
-      std::cerr << "\r" << trace::time_text(trace.time_at(index)) << "  "
-                << i18n::tr(command.language, "cli.play.event_count", index + 1) << " " << std::flush;
+      progress->set(trace::time_text(trace.time_at(index)) + "  " +
+                    i18n::tr(command.language, "cli.play.event_count", index + 1));
     };
   }
   Result<trace::Trace> played = live::play_live(scenario, options);
-  if (options.on_event) std::cerr << "\n";
+  progress.reset();
   if (!played && played.problems().front().message == live::kInterrupted) {
     (void)complain({played.problems().begin() + 1, played.problems().end()});
     end_by(std::stoi(played.problems().front().file));
@@ -110,7 +112,10 @@ Result<trace::Trace> trace_of(course::Opened& opened, const PlayCommand& command
   }
   Result<scenario::Scenario> scenario = course::scenario_of(opened, command.variant);
   if (!scenario) return scenario.problems();
-  if (!opened.lesson && !opened.drill) warn_of_ignored_options(scenario.value(), command.language, std::cerr);
+  if (!opened.lesson && !opened.drill) {
+    const ProgressLine::Pause pause;
+    warn_of_ignored_options(scenario.value(), command.language, std::cerr);
+  }
   if (command.seed) scenario.value().seed = *command.seed;
   if (command.tick_ms)
     scenario.value() = scenario::at_tick(std::move(scenario.value()), *command.tick_ms * kMillisecond);
@@ -118,7 +123,7 @@ Result<trace::Trace> trace_of(course::Opened& opened, const PlayCommand& command
     return play_for_real(scenario.value(), opened, command);
   }
   trace::Ending ending;
-  trace::Trace trace = play::play_to_end(scenario.value(), &ending);
+  trace::Trace trace = simulate_to_end(scenario.value(), &ending);
   tell_end(ending, trace.size(), command.language);
   if (simulated_ending != nullptr) *simulated_ending = ending;
   return trace;

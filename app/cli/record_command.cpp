@@ -1,12 +1,12 @@
 // `lockstep record`: a span of a run as a moving picture.
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "i18n/messages.h"
 
 #if LOCKSTEP_WITH_EXPORT
 
-#include <iostream>
 #include <tuple>
 
 #include "cli/lesson_steps.h"
@@ -14,7 +14,6 @@
 #include "export/film.h"
 #include "platform/interruption.h"
 #include "platform/output.h"
-#include "platform/terminal.h"
 #include "storyboard/clips.h"
 
 namespace lockstep {
@@ -23,17 +22,15 @@ namespace {
 using scenario::Problem;
 using scenario::Result;
 
-/// "37 %", over and over in the same place.
-bool tell_progress(int64_t done, int64_t all) {
-  std::cerr << "\r" << done * 100 / all << " %" << (done == all ? "\n" : "") << std::flush;
-  return true;
-}
-
 int write_film(const RecordCommand& command, const std::vector<storyboard::Clip>& clips) {
   if (clips.empty()) return complain({{command.file, "", i18n::diagnostic("cli.record.only_code")}});
   picture::FilmOptions film = {
       {command.size, command.font_px, command.language, command.chosen}, command.theme, command.speed, command.fps};
-  if (terminal::is_terminal(terminal::Stream::kError)) film.go_on = tell_progress;
+  ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
+  film.go_on = [&](int64_t done, int64_t all) {
+    progress.set_share(done, all);
+    return true;
+  };
   const RemovedOnInterruption half_written(scenario::part_of(command.out));
   return exit_code_for(picture::record(clips, film, command.out));
 }
@@ -107,10 +104,11 @@ int record_route(const RecordCommand& command, const course::Opened& opened) {
 int record_command(const RecordCommand& command) {
   if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
   if (const auto lacking = picture::film_problem(command.out)) return complain({*lacking});
-  Result<course::Opened> opened = course::open_file(command.file);
+  Result<course::Opened> opened = open_input(command.file);
   if (!opened) return complain(opened.problems());
   if (command.storyboard && (command.route || !(command.from + command.to).empty()))
     return complain({bad_argument("--storyboard", i18n::diagnostic("cli.record.storyboard_alone"))});
+  const ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
   if (command.route) return record_route(command, opened.value());
   if (names_step(command.from) || names_step(command.to)) return record_steps(command, opened.value());
   const Result<trace::Trace> trace = run_of(opened.value(), command.variant);

@@ -1,5 +1,6 @@
 #include "cli/slides_command.h"
 
+#include "cli/progress_line.h"
 #include "i18n/messages.h"
 
 #if LOCKSTEP_WITH_EXPORT
@@ -28,6 +29,7 @@ int slides_command(const DrawCommand& command, const std::string& site) {
   std::error_code error;
   if (file.empty() && !std::filesystem::exists(command.file, error))
     return complain({bad_argument(command.file, i18n::diagnostic("cli.lecture.unknown"))});
+  const ProgressLine progress(i18n::diagnostic("cli.working.writing", command.out));
   const auto plan = lecture::load_plan(file.empty() ? command.file : file);
   if (!plan) return complain(plan.problems());
   picture::DeckOptions options = {.language = command.language, .theme = command.theme, .site = site};

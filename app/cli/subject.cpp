@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -30,6 +31,17 @@ bool parse_seconds(const std::string& text, TimeUs& time) {
 
 }  // namespace
 
+Result<course::Opened> open_input(const std::string& file) {
+  if (file == kStandardStream) return course::open_file(file);  // The user may be typing.
+  const ProgressLine progress(i18n::diagnostic("cli.working.reading", file));
+  return course::open_file(file);
+}
+
+trace::Trace simulate_to_end(const scenario::Scenario& scenario, trace::Ending* ending) {
+  const ProgressLine progress(i18n::diagnostic("cli.working.simulating"));
+  return play::play_to_end(scenario, ending);
+}
+
 void tell_missing(const course::Opened& opened) {
   if (opened.missing_events == 0) return;
   print_notice(i18n::diagnostic("cli.error.truncated", opened.file, opened.recorded->size() + opened.missing_events,
@@ -45,7 +57,7 @@ Result<trace::Trace> run_of(course::Opened& opened, const std::string& variant) 
     return bad_argument("--variant " + variant, i18n::diagnostic("cli.error.variant_of_trace", opened.file));
   const Result<scenario::Scenario> scenario = course::scenario_of(opened, variant);
   if (!scenario) return scenario.problems();
-  return play::play_to_end(scenario.value());
+  return simulate_to_end(scenario.value());
 }
 
 Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, const std::string& at) {

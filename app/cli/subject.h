@@ -10,10 +10,16 @@
 #include "course/catalog/opening.h"
 #include "course/catalog/shelf.h"
 #include "storyboard/incident.h"
+#include "trace/formats/ending.h"
 #include "trace/formats/text.h"
 #include "trace/trace.h"
 
 namespace lockstep {
+
+/// course::open_file() with a progress line, since a large trace takes seconds to read.
+scenario::Result<course::Opened> open_input(const std::string& file);
+/// play::play_to_end() with a progress line.
+trace::Trace simulate_to_end(const scenario::Scenario& scenario, trace::Ending* ending = nullptr);
 
 /// The trace that the file holds, else the run of its scenario, played now without real servers.
 scenario::Result<trace::Trace> run_of(course::Opened& opened, const std::string& variant);

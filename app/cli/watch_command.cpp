@@ -1,5 +1,6 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
 #include "i18n/messages.h"
 
@@ -202,14 +203,12 @@ void wait_for_news(const live::LockWatch& watch, const live::EndingSignals& sign
 int tell_tree(const live::LockWatchOptions& options, const WatchCommand& command) {
   live::SearchOptions search;
   if (command.max_paths) search.paths_max = static_cast<size_t>(*command.max_paths);
-  constexpr const char* kClearLine = "\r\033[K";
-  if (terminal::is_terminal(terminal::Stream::kError)) {
-    search.on_progress = [&](size_t scanned, size_t remaining) {
-      std::cerr << kClearLine << i18n::tr(command.language, "cli.watch.progress", scanned, remaining) << std::flush;
-    };
-  }
+  std::optional<ProgressLine> progress(std::in_place, i18n::tr(command.language, "cli.working.searching"));
+  search.on_progress = [&](size_t scanned, size_t remaining) {
+    progress->set(i18n::tr(command.language, "cli.watch.progress", scanned, remaining));
+  };
   const auto found = live::find_locks(options, search);
-  if (search.on_progress) std::cerr << kClearLine << std::flush;
+  progress.reset();
   if (!found) {
     const bool is_far = found.problems().front().kind == scenario::ProblemKind::kEnvironment;
     const auto why = is_far ? handshake_problems(options.connect.servers) : std::vector<Problem>();

@@ -46,6 +46,13 @@ RemovedOnInterruption::~RemovedOnInterruption() {
   half_written[0] = '\0';
 }
 
+void leave_signals_to_other_threads() {
+  sigset_t signals;
+  sigemptyset(&signals);
+  for (const int number : kSignals) sigaddset(&signals, number);
+  pthread_sigmask(SIG_BLOCK, &signals, nullptr);
+}
+
 void end_by(int number) {
   signal(number, SIG_DFL);
   raise(number);

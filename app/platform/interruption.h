@@ -16,6 +16,9 @@ class RemovedOnInterruption {
   RemovedOnInterruption& operator=(const RemovedOnInterruption&) = delete;
 };
 
+/// The calling thread no longer receives SIGINT, SIGTERM or SIGHUP, so that a thread that waits for them does.
+void leave_signals_to_other_threads();
+
 /// A signal that was kept until nothing was left ends us now, as it would have at once.
 [[noreturn]] void end_by(int signal);
 

@@ -9,6 +9,7 @@ if(NOT LOCKSTEP_SANITIZED)
     lockstep_python_test("cli/lessons in one language" single_language_test.py Commands)
     lockstep_python_test("cli/lessons in one language, in the window" single_language_test.py Window)
     lockstep_python_test("cli/handouts" handout_test.py Handouts)
+    lockstep_python_test("cli/progress lines" progress_line_test.py)
     lockstep_python_test("cli/slides and printed notes" slides_test.py)
     lockstep_python_test("cli/handouts of the whole course" handout_test.py WholeCourse)
     set_tests_properties("cli/handouts of the whole course" "cli/lessons in one language, in the window"

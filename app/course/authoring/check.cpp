@@ -211,27 +211,47 @@ bool CourseReport::passed() const {
          std::all_of(scenarios.begin(), scenarios.end(), passes) && std::all_of(drills.begin(), drills.end(), passes);
 }
 
-CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario) {
-  CourseReport report;
+CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario,
+                       const base::TaskRunner& run_tasks) {
+  struct CheckedFile {
+    std::vector<scenario::Problem> unreadable;
+    std::optional<LessonReport> report;
+    bool is_plain_scenario = false;
+  };
+  std::vector<CheckedFile> checked(files.size());
+  std::vector<size_t> with_claims;  // indices of files
   Shelf shelf;
   std::string lessons;
-  for (const std::string& file : files) {
-    if (is_on_shelf(file)) {
-      append_problems(report.unreadable, add_file(file, shelf));
-      lessons = lessons_beside(file);
-      continue;
-    }
-    const scenario::Result<Lesson> lesson = load_claims(file);
-    if (lesson) {
-      (is_plain_scenario(lesson.value()) ? report.scenarios : report.lessons)
-          .push_back(Checker(lesson.value()).check(on_scenario));
+  for (size_t index = 0; index < files.size(); ++index) {
+    if (is_on_shelf(files[index])) {
+      checked[index].unreadable = add_file(files[index], shelf);
+      lessons = lessons_beside(files[index]);
     } else {
-      append_problems(report.unreadable, lesson.problems());
+      with_claims.push_back(index);
     }
   }
-  for (const Drill& drill : shelf.drills) report.drills.push_back(check_drill(drill));
+
+  CourseReport report;
   report.showings = shelf.showings();
-  if (!lessons.empty()) report.not_shown = check_showings(shelf, lessons);
+  report.drills.resize(shelf.drills.size());
+  std::vector<std::function<void()>> tasks;  // the longest first
+  for (size_t index = 0; index < shelf.drills.size(); ++index)
+    tasks.emplace_back([&, index] { report.drills[index] = check_drill(shelf.drills[index]); });
+  if (!lessons.empty()) tasks.emplace_back([&] { report.not_shown = check_showings(shelf, lessons); });
+  for (const size_t index : with_claims) {
+    tasks.emplace_back([&, index] {
+      const scenario::Result<Lesson> lesson = load_claims(files[index]);
+      if (!lesson) return append_problems(checked[index].unreadable, lesson.problems());
+      checked[index].is_plain_scenario = is_plain_scenario(lesson.value());
+      checked[index].report = Checker(lesson.value()).check(on_scenario);
+    });
+  }
+  run_tasks(tasks.size(), [&](size_t index) { tasks[index](); });
+
+  for (CheckedFile& file : checked) {
+    append_problems(report.unreadable, file.unreadable);
+    if (file.report) (file.is_plain_scenario ? report.scenarios : report.lessons).push_back(std::move(*file.report));
+  }
   return report;
 }
 

@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "base/task_runner.h"
 #include "course/authoring/drill_check.h"
 #include "course/lesson/evidence.h"
 #include "course/lesson/lesson.h"
@@ -76,9 +77,10 @@ struct CourseReport {
   bool passed() const;
 };
 
-/// Receives the run of each plain scenario.
+/// Receives the run of each plain scenario, on the thread that checks it.
 using ScenarioObserver = std::function<void(const Lesson&, const trace::Trace&, const trace::Ending&)>;
-/// Checks the files one after the other. Cards, notes and drills are held against the lessons in the folder above theirs.
-CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario = {});
+/// Reports in the order of the files. Cards, notes and drills are held against the lessons in the folder above theirs.
+CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario = {},
+                       const base::TaskRunner& run_tasks = base::run_in_turn);
 
 }  // namespace lockstep::course

@@ -1,8 +1,14 @@
 #include "export/book/book.h"
 
+#include <algorithm>
+#include <array>
 #include <filesystem>
+#include <iterator>
+#include <mutex>
 #include <ostream>
+#include <span>
 #include <sstream>
+#include <thread>
 
 #include "export/book/pages.h"
 #include "platform/output.h"
@@ -57,19 +63,71 @@ std::optional<Problem> put_files(const fs::path& folder, const Files& files) {
   return std::nullopt;
 }
 
-std::optional<Problem> add_pages(Edition& edition) {
-  for (const course::Chapter& chapter : edition.material.shelf.chapters) {
-    if (auto problem = add_chapter_page(edition, chapter)) return problem;
+/// Adds pages that depend on no others.
+using PageMaker = std::function<std::optional<Problem>(Edition&)>;
+
+/// All pages but the search page, in the order of their search entries.
+std::vector<PageMaker> page_makers(const Material& material) {
+  const auto never_failing = [](void (*add_page)(Edition&)) {
+    return [add_page](Edition& edition) -> std::optional<Problem> {
+      add_page(edition);
+      return std::nullopt;
+    };
+  };
+  std::vector<PageMaker> makers;
+  for (const course::Chapter& chapter : material.shelf.chapters)
+    makers.emplace_back([&chapter](Edition& edition) { return add_chapter_page(edition, chapter); });
+  for (size_t index = 0; index < material.lessons.size(); ++index)
+    makers.emplace_back([index](Edition& edition) { return add_lesson_page(edition, index); });
+  makers.emplace_back(add_card_pages);
+  makers.emplace_back(never_failing(add_glossary_page));
+  makers.emplace_back(never_failing(add_drills_page));
+  makers.emplace_back(add_error_pages);
+  makers.emplace_back(never_failing(add_contents_page));
+  return makers;
+}
+
+/// What one page maker has made in one language.
+struct MadePages {
+  Files files;
+  std::vector<SearchEntry> search_entries;
+  std::optional<Problem> problem;
+};
+
+/// Pango's objects belong to the thread that has created them.
+class ThreadMeasures {
+ public:
+  const picture::PangoMeasure& of_this_thread() {
+    const std::scoped_lock lock(mutex_);
+    return measures_[std::this_thread::get_id()];
   }
-  for (size_t index = 0; index < edition.material.lessons.size(); ++index) {
-    if (auto problem = add_lesson_page(edition, index)) return problem;
+
+ private:
+  std::mutex mutex_;
+  std::map<std::thread::id, picture::PangoMeasure> measures_;
+};
+
+std::optional<Problem> add_pages(Material& material, const Options& options, Files& files) {
+  constexpr std::array kLanguages = {i18n::Language::kEn, i18n::Language::kZh};
+  const std::vector<PageMaker> makers = page_makers(material);
+  ThreadMeasures measures;
+  std::vector<MadePages> made(kLanguages.size() * makers.size());  // by language, then by maker
+  options.run_tasks(made.size(), [&](size_t task) {
+    const size_t index = made.size() - 1 - task;  // The cards take longest, so they must not come last.
+    MadePages& own = made[index];
+    Edition edition = {material, options, measures.of_this_thread(), kLanguages[index / makers.size()], own.files};
+    own.problem = makers[index % makers.size()](edition);
+    own.search_entries = std::move(edition.search_entries);
+  });
+  for (size_t language = 0; language < kLanguages.size(); ++language) {
+    Edition edition = {material, options, measures.of_this_thread(), kLanguages[language], files};
+    for (MadePages& own : std::span(made).subspan(language * makers.size(), makers.size())) {
+      if (own.problem) return own.problem;
+      files.merge(own.files);
+      std::move(own.search_entries.begin(), own.search_entries.end(), std::back_inserter(edition.search_entries));
+    }
+    add_search_page(edition);
   }
-  if (auto problem = add_card_pages(edition)) return problem;
-  add_glossary_page(edition);
-  add_drills_page(edition);
-  if (auto problem = add_error_pages(edition)) return problem;
-  add_contents_page(edition);
-  add_search_page(edition);
   return std::nullopt;
 }
 
@@ -90,11 +148,7 @@ std::vector<Problem> write_book(const Options& options) {
     if (!asset) return asset.problems();
     files[name] = asset.value();
   }
-  const picture::PangoMeasure measure;
-  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
-    Edition edition = {material.value(), options, measure, language, files};
-    if (const auto problem = add_pages(edition)) return {*problem};
-  }
+  if (const auto problem = add_pages(material.value(), options, files)) return {*problem};
   if (const auto problem = put_files(options.folder, files)) return {*problem};
   return {};
 }

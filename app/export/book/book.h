@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "base/task_runner.h"
 
 namespace lockstep::book {
 
@@ -13,6 +14,7 @@ struct Options {
   std::vector<std::string> own_lessons;  ///< files, or folders of them
   std::string app = "../lockstep.html";  ///< the browser version: a web address, or a path relative to `folder`
   bool app_missing = false;              ///< links to it then explain what the reader needs
+  base::TaskRunner run_tasks = base::run_in_turn;  ///< makes the pages
 };
 
 /// Whether the address has a scheme that the book links to.

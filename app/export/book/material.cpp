@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <mutex>
 
 #include <nlohmann/json.hpp>
 
@@ -79,6 +80,8 @@ std::string encoded_for_links(const std::string& file) {
 }
 
 const trace::Trace& BookLesson::run(std::optional<size_t> variant) {
+  static std::mutex mutex;  // Several pages show the same run, and they may be made at the same time.
+  const std::scoped_lock lock(mutex);
   runs.resize(lesson->variants.size() + 1);
   trace::Trace& played = runs[variant ? *variant + 1 : 0];
   if (played.empty()) played = play::play_to_end(course::scenario_of(*lesson, variant));

@@ -39,6 +39,8 @@ RemovedOnInterruption::RemovedOnInterruption(const std::string& path) {
 
 RemovedOnInterruption::~RemovedOnInterruption() { SetConsoleCtrlHandler(remove_unfinished, FALSE); }
 
+void leave_signals_to_other_threads() {}  // Windows handles Ctrl-C on a thread of its own.
+
 void end_by(int signal) {
   constexpr int kSignalExitBase = 128;
   std::exit(kSignalExitBase + signal);
