@@ -19,8 +19,8 @@ using Origins = std::map<std::string, std::string>;
 
 /// Converts `lesson` to the current format. It is left as it is if it has that format, or if there are problems.
 ///
-/// In format 1, the entries of "beats" keep their indexes and get the ids "beat.1", "beat.2" and so on. The steps of the
-/// route follow them as "route.N", where N is the step's number in the window. Each question has the id of its step.
+/// In format 1, the entries of "beats" keep their indexes and get the ids "beat.1", "beat.2" and so on. The steps of
+/// the route follow them as "route.N", where N is the step's number in the window. Each question has the id of its step.
 /// Every text must have both languages.
 scenario::Result<Origins> convert_lesson(nlohmann::json& lesson, const std::string& file);
 
