@@ -124,7 +124,7 @@ class DerivedTracker {
   /// Call each time that the cursor has advanced by one event.
   Change read(int64_t index, const Snapshot& before, const std::vector<RowRef>& touched) {
     facts_.read(index);
-    if (may_change_truth(before, touched)) {
+    if (!is_trackable() || may_change_truth(before, touched)) {
       truth_ = truth_of(now_, run_.lock_path());
       return {std::exchange(all_, Derived(now_, truth_)), all_};
     }
@@ -141,9 +141,14 @@ class DerivedTracker {
   }
 
  private:
+  /// FactTracker relies on rows that agree with each other, as the simulator's do, so only crowds are worth it. In real
+  /// runs and with Redis or several locks, the truth also depends on the clients' rows or on the time.
+  bool is_trackable() const {
+    constexpr size_t kCrowdMin = 16;
+    return now_.clients.size() >= kCrowdMin && !facts_.is_real() && !run_.has_own_locks() && !truth_.by_redis;
+  }
+
   bool may_change_truth(const Snapshot& before, const std::vector<RowRef>& touched) const {
-    // In these runs, it also depends on the clients' rows or on the time.
-    if (facts_.is_real() || run_.has_own_locks() || truth_.by_redis) return true;
     return std::any_of(touched.begin(), touched.end(), [&](const RowRef& row) {
       if (row.table == kTableNumber<ClientRow>) return !find(before.clients, row.id) || !find(now_.clients, row.id);
       if (row.table != kTableNumber<SessionRow>) return row.table == kTableNumber<ZnodeRow>;

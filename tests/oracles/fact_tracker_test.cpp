@@ -1,13 +1,17 @@
 // The tracker with which claims are verified, against facts that are computed from each whole snapshot.
 #include "trace/fact_tracker.h"
 
+#include <sstream>
 #include <string>
+
+#include <nlohmann/json.hpp>
 
 #include "oracles/generator.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 #include "trace/conditions.h"
+#include "trace/json.h"
 
 namespace lockstep::oracles {
 namespace {
@@ -45,6 +49,32 @@ TEST_CASE("the fact tracker agrees with whole snapshots after every event") {
       if (!wrong.empty()) FAIL("seed " << seed << ", event " << index << ": " << wrong);
     }
     CHECK(run.size() > first_question);
+  }
+}
+
+TEST_CASE("the deltas in a crowd's trace file add up to each whole snapshot") {
+  const auto crowd = nlohmann::json::parse(R"({
+    "clients": [{"ids": {"prefix": "C", "count": 16, "start_every_ms": 10}, "job": {"work_ms": 20, "changes": [-1]}}],
+    "steps": [{"at_line": {"client": "C2", "line": "write"}, "do": ["pause C2"]},
+              {"after_ms": 500, "do": ["crash C5"]},
+              {"after_ms": 8500, "do": ["resume C2"]}]})");
+  const trace::Trace run = play::play_to_end(scenario::scenario_from_json(crowd, "crowd", "").value());
+  REQUIRE(run.last().counters.sessions_expired == 2);
+  std::stringstream file;
+  trace::write_json_lines(run, file);
+  std::string line;
+  std::getline(file, line);
+  nlohmann::json merged = nlohmann::json::parse(line).at("initial");
+  trace::Cursor cursor(run);
+  for (int64_t index = 0; std::getline(file, line); ++index) {
+    merged.merge_patch(nlohmann::json::parse(line).value("delta", nlohmann::json::object()));
+    cursor.seek(index);
+    const nlohmann::json whole = trace::snapshot_to_json(cursor.snapshot(), run.lock_path());
+    CAPTURE(index);
+    REQUIRE(merged.at("facts") == whole.at("facts"));
+    for (const auto& [id, client] : whole.at("clients").items()) {
+      for (const char* derived : {"danger", "place"}) REQUIRE(merged["clients"][id][derived] == client.at(derived));
+    }
   }
 }
 
