@@ -151,7 +151,7 @@ class Inputs:
     def write_hand_ins(self) -> None:
         self.copy(SAVED / "homework-90/assignment.json", "assignment.json")
         hand_in = read_json(SAVED / "homework-90/hand-ins/hand-in-Cy-Park-1003.json")
-        del hand_in["items"]["checkpoint:06-fencing"]["questions"]  # Each name draws another paper.
+        del hand_in["items"]["checkpoint:06-fencing"]  # Each name draws another paper, which is scored as unanswered.
         for number in range(STUDENTS * self.scale):
             self.write(f"hand-ins/{number}.json", {**hand_in, "student": f"Student {number}"})
 
