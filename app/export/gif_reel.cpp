@@ -145,7 +145,8 @@ class GifReel final : public Reel {
       if (std::memcmp(row, before, row_bytes) == 0) continue;
       int left = 0;
       int right = format_.width;
-      while (left + kBlockPixels <= right && is_same_block(row, before, static_cast<size_t>(left))) left += kBlockPixels;
+      while (left + kBlockPixels <= right && is_same_block(row, before, static_cast<size_t>(left)))
+        left += kBlockPixels;
       while (right >= kBlockPixels && is_same_block(row, before, static_cast<size_t>(right - kBlockPixels)))
         right -= kBlockPixels;
       while (pixel_at(row, static_cast<size_t>(left)) == pixel_at(before, static_cast<size_t>(left))) ++left;
