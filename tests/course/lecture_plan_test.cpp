@@ -90,7 +90,7 @@ TEST_CASE("a lecture uses a lesson several times, each with its own steps, votes
   CHECK(slide_ids(*voted.lesson).at(1) == "a-paused");
   REQUIRE(voted.steps.size() == 1);
   CHECK(voted.question_at(voted.steps.front().step) != nullptr);
-  CHECK(voted.minutes == 5);  // 2 steps and a question of 30 s, 2 votes of 60 s and a discussion of 90 s
+  CHECK(voted.minutes == 6);  // 3 steps and a question of 30 s, 2 votes of 60 s and a discussion of 90 s
 }
 
 TEST_CASE("a lecture's range that ends at a question has the picture of its answer") {

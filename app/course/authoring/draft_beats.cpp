@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -55,13 +56,24 @@ std::string as_markdown(const std::string& plain) {
   return text;
 }
 
-/// What the event's headline leaves out, and the harm that it causes.
-std::string narration_of(const trace::Trace& run, const Event& event, const std::vector<trace::Harm>& harms,
-                         Language language) {
+/// Removes and returns the first harm that begins in the instant of this event, before the next of `moments`.
+std::optional<trace::Harm> take_harm(std::vector<trace::Harm>& harms, const trace::Trace& run,
+                                     const std::vector<int64_t>& moments, int64_t index) {
+  const auto next = std::upper_bound(moments.begin(), moments.end(), index);
+  const int64_t end = next == moments.end() ? run.size() : *next;
+  const auto found = std::find_if(harms.begin(), harms.end(), [&](const trace::Harm& one) {
+    return one.event < end && run.time_at(one.event) == run.time_at(index);
+  });
+  if (found == harms.end()) return std::nullopt;
+  trace::Harm harm = std::move(*found);
+  harms.erase(found);
+  return harm;
+}
+
+/// What the event's headline leaves out, and any harm that it causes.
+std::string narration_of(const trace::Trace& run, const Event& event, const std::optional<trace::Harm>& harm, Language language) {
   std::string text = event_details(run, event).in(language);
-  const auto harm =
-      std::find_if(harms.begin(), harms.end(), [&](const trace::Harm& one) { return one.event == event.index; });
-  if (harm != harms.end()) {
+  if (harm) {
     if (!text.empty() && language == Language::kEn) text += ' ';
     text += trace::text_of(run, *harm, language).caption + i18n::tr(language, "common.period");
   }
@@ -140,13 +152,14 @@ std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& end
   const std::string count = std::to_string(run.header().scenario.clients.size());
   const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
   std::vector<Beat> steps = {step_of_run("start", i18n::both("draft.first_step", count, names), {})};
-  const std::vector<trace::Harm> harms = trace::judge(run).harms();
+  std::vector<trace::Harm> harms = trace::judge(run).harms();
   int64_t from = trace::kNoEvent;
   for (const int64_t index : moments) {
     const std::vector<scenario::Condition> until = play::cue(run, from, index);
     if (until.empty()) continue;
     const Event event = run.event(index);
-    const Text text = {narration_of(run, event, harms, Language::kZh), narration_of(run, event, harms, Language::kEn)};
+    const std::optional<trace::Harm> harm = take_harm(harms, run, moments, index);
+    const Text text = {narration_of(run, event, harm, Language::kZh), narration_of(run, event, harm, Language::kEn)};
     steps.push_back(step_of_run(step_id_for(event, steps), text, {.until = until}));
     steps.back().focus = focus_of(event, run.snapshot(index));
     steps.back().headline = event_headline(run, event);

@@ -149,7 +149,7 @@ bool has_sent_command(const StageInput& input, const Member& member) {
 std::optional<int64_t> last_value_read(const StageInput& input, const Member& member) {
   using trace::EventKind;
   PastEvents events(input, {});
-  bool is_before_grant = false;
+  bool is_before_grant = member.row->belief == trace::Belief::kHolding;  // The grant may be the very next event.
   while (const auto event = events.previous(
              {EventKind::kResourceRead, EventKind::kAcquired, EventKind::kReleased, EventKind::kLost})) {
     if (event->kind == EventKind::kResourceRead) {
