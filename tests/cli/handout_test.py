@@ -62,7 +62,7 @@ class Handouts(HandoutTest):
     def test_a_lecture_plan_names_its_lessons(self):
         parts = read_json(self.program.home / "lessons/lectures/lecture-45.json")["parts"]
         lessons = " ".join(part["lesson"] for part in parts if "lesson" in part)
-        planned, named = (re.sub(r"Prediction \d|\s", "", " ".join(self.pages(f"{files} --answer-sheet")))
+        planned, named = (re.sub(r"Prediction \d+|\s", "", " ".join(self.pages(f"{files} --answer-sheet")))
                           for files in ("lecture-45", lessons))
         self.assertEqual(planned.replace(quote("lecture-45/title").replace(" ", ""), ""), named)
 

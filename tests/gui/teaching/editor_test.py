@@ -55,7 +55,7 @@ class Editor(HomeworkCase):
     def test_a_clicker_goes_through_ranges_and_runs_in_both_directions(self):
         self.write_plan({"lesson": "L18", "to": "a-paused"}, {"title": "Two buyers", "run": RUN, "to": "acquired"},
                         {"title": "Between", "text": " "}, {"lesson": "L18", "from": "a-paused", "to": "a-paused"})
-        self.edit(press("editor/present"), see("step 1 of 16"), page_down(2), see("caption/option/1"), page_down(3),
+        self.edit(press("editor/present"), see("step 1 of 16"), page_down(2), see("caption/option/1"), page_down(4),
                   see("2 clients: A and B"), keys("g"), not_see("run-"), keys("escape"),
                   page_down(2), see("Between"), page_down(1), see("The situation so far"),
                   keys("pageup"), see("Between"), keys("pageup"), see("step 2 of 6"))
@@ -63,6 +63,11 @@ class Editor(HomeworkCase):
     def test_f5_presents_the_plan_that_is_being_edited(self):
         self.write_plan({"lesson": "L08"})
         self.edit(keys("f5"), see("3.3  ·  Lesson step 1 of"))
+
+    def test_the_class_is_asked_to_discuss_between_two_votes(self):
+        self.write_plan({"lesson": "L18", "from": "a-paused", "steps": [{"step": "a-paused", "vote": "twice"}]})
+        self.edit(keys("f5"), page_down(1), [{"vote": "votes.jsonl"}], page_down(2), see("Discuss with a neighbor"),
+                  page_down(2), not_see("Discuss with a neighbor"))
 
     def test_a_client_does_not_show_what_it_read_in_an_earlier_turn(self):
         pause = {"when": [{"at": "/facts/grants", "min": 2}], "at_line": {"client": "B", "line": "write"},
@@ -123,7 +128,7 @@ class Editor(HomeworkCase):
 
     def test_votes_and_questions_count_towards_the_time(self):
         self.write_plan({"lesson": "L18", "to": "a-paused"}, {"checkpoint": "6"})
-        self.edit(see("about 14 minutes"), press("editor/vote/3"), see("1 vote", "about 15 minutes"),
+        self.edit(see("about 15 minutes"), press("editor/vote/3"), see("1 vote", "about 16 minutes"),
                   press("editor/vote/3", "editor/length/less"), see("3 more than the class has"),
                   press("editor/minutes/less"), see("need about 6 minutes"),
                   press("editor/part/2", "editor/question/1", "editor/question/2"), see("4 questions"),
