@@ -75,6 +75,7 @@ std::vector<PageMaker> page_makers(const Material& material) {
     };
   };
   std::vector<PageMaker> makers;
+  makers.reserve(material.shelf.chapters.size() + material.lessons.size());
   for (const course::Chapter& chapter : material.shelf.chapters)
     makers.emplace_back([&chapter](Edition& edition) { return add_chapter_page(edition, chapter); });
   for (size_t index = 0; index < material.lessons.size(); ++index)

@@ -3,6 +3,7 @@
 
 #include "scene/locks/lock_grid.h"
 #include "scene/motion/event_scan.h"
+#include "scene/views/parts.h"
 #include "scene/views/znodes.h"
 #include "trace/quorum.h"
 

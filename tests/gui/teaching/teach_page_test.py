@@ -131,8 +131,9 @@ class AfterClass(Case):
     def test_the_editor_exports_the_steps_of_a_part(self):
         self.write_plan({"lesson": "L18", "from": "a-paused", "to": "a-paused"})
         self.drive([{"size": [1280, 720]}], OWN_LECTURES, press("teach/mine/edit", "editor/export"),
-                   see("take/to*4  " + quote("L18/steps/session-expired/headline")), not_see("take/png"), press("take/gif"),
-                   job_ends("Saved lockstep"), keys("escape"), not_see("take/gif"), see("editor/present"))
+                   see("take/to*4  " + quote("L18/steps/session-expired/headline")), not_see("take/png"),
+                   press("take/gif"), job_ends("Saved lockstep"), keys("escape"), not_see("take/gif"),
+                   see("editor/present"))
         [animation] = self.home.rglob("*.gif")
         self.assertGreater(animation.read_bytes().count(b"\x21\xf9\x04"), 1, "frames")
 
