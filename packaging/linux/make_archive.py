@@ -7,6 +7,7 @@ import re
 import shutil
 import subprocess
 import sys
+import sysconfig
 import tempfile
 from pathlib import Path
 
@@ -38,7 +39,9 @@ def run(*command: str | Path) -> str:
 
 def libraries_to_bundle(binary: Path) -> dict[str, Path]:
     """Maps each library's name to its file, without those that only a system library needs."""
-    paths = dict(re.findall(r"(\S+) => (/.*) \(0x", run("ldd", binary)))
+    # A separately installed GCC has its own copies of some libraries, but only Debian's have a known license.
+    listing = run("env", f"LD_LIBRARY_PATH=/usr/lib/{sysconfig.get_config_var('MULTIARCH')}", "ldd", binary)
+    paths = dict(re.findall(r"(\S+) => (/.*) \(0x", listing))
     found: dict[str, Path] = {}
     pending = [binary]
     while pending:
