@@ -172,6 +172,14 @@ TEST_CASE("a lecture for a colleague finds the teacher's own lessons beside it")
   CHECK(load_plan(received.path).value().findings.broken.empty());
 }
 
+TEST_CASE("a lecture with two own lessons of one name is not shared, and the message names both") {
+  const PlanFile file(R"([{"lesson": "mine.json"}, {"lesson": "old/mine.json"}])");
+  const auto shared = shared_plan(file.path);
+  REQUIRE_FALSE(shared);
+  CHECK(shared.problems().front().message.contains(file.folder + "/mine.json"));
+  CHECK(shared.problems().front().message.contains(file.folder + "/old/mine.json"));
+}
+
 TEST_CASE("a lecture's sandbox run is narrated in the picture's words, and a range keeps its numbers") {
   const PlanFile file(R"([{"title": "Crash", "from": "session-expired", "run": {
     "clients": [{"id": "A", "job": {"work_ms": 60000}}, {"id": "B", "start_ms": 200}],

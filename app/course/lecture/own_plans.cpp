@@ -101,11 +101,14 @@ scenario::Result<SharedPlan> shared_plan(const std::string& file) {
   nlohmann::json& root = content.value();
   SharedPlan shared;
   std::map<std::string, std::string> files_by_name;
+  std::vector<scenario::Problem> clashes;
   const auto name_of = [&](const std::filesystem::path& path) {
     const std::string other = absolute_plan_path(path);
     const auto [named, is_new] = files_by_name.emplace(base::path_text(path.filename()), other);
     if (is_new) shared.other_files.push_back(other);
-    return named->second == other ? named->first : other;  // One folder cannot have two files of one name.
+    if (named->second != other)
+      clashes.push_back({file, "", i18n::diagnostic("lecture.error.same_name", named->second, other)});
+    return named->first;
   };
   if (root.contains("assignment")) {
     const std::string assignment = assessment::assignment_named_in(file, root.at("assignment"));
@@ -115,6 +118,7 @@ scenario::Result<SharedPlan> shared_plan(const std::string& file) {
     if (names_lesson_file(entry))
       entry["lesson"] = name_of(std::filesystem::path(file).parent_path() / entry.at("lesson").get<std::string>());
   }
+  if (!clashes.empty()) return clashes;
   shared.text = course::written(root);
   return shared;
 }

@@ -30,7 +30,8 @@ scenario::Result<std::string> copy_plan(const std::string& file, const std::stri
 /// How a plan in any folder names this assignment.
 std::string assignment_reference(const std::string& file);
 
-/// A plan as it is given to a colleague. It expects the teacher's own lessons and assignment beside it.
+/// A plan as it is given to a colleague. It expects the teacher's own lessons and assignment beside it, so their
+/// names must differ.
 struct SharedPlan {
   std::string text;
   std::vector<std::string> other_files;  ///< where those are now
