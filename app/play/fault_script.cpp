@@ -118,13 +118,14 @@ Run run_continuing(const trace::Trace& source, int64_t position) {
   return run;
 }
 
-FaultScript fault_script_of(const Run& played) {
+FaultScript fault_script_of(const Run& played, std::span<const int64_t> left_out) {
   const trace::Trace& run = played.trace();
   const std::vector<scenario::TimedFault>& timed = played.fault_ends().faults();
   FaultScript script;
   TimeUs last_us = 0;
   for (int64_t index = 0; index < run.size(); ++index) {
     if (run.kind_at(index) != trace::EventKind::kIntervened) continue;
+    if (std::find(left_out.begin(), left_out.end(), index) != left_out.end()) continue;
     const trace::Event event = run.event(index);
     std::optional<scenario::Intervention> fault = trace::fault_of(event);
     const auto ends_here = [&](const scenario::TimedFault& one) { return one.end_event == index; };

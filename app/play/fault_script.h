@@ -2,6 +2,7 @@
 // Unlike retold(), this simulates nothing, so it is quick in a long run.
 #pragma once
 
+#include <span>
 #include <string>
 #include <vector>
 
@@ -33,7 +34,7 @@ struct FaultScript {
 
 /// A fault that struck a working client waits until that client works, or is about to write. Any other keeps its
 /// distance from the fault before.
-/// The steps of the run's own script that are still to come follow them.
-FaultScript fault_script_of(const Run& played);
+/// The steps of the run's own script that are still to come follow them. `left_out` lists events of faults to omit.
+FaultScript fault_script_of(const Run& played, std::span<const int64_t> left_out = {});
 
 }  // namespace lockstep::play

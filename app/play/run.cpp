@@ -21,6 +21,8 @@ struct Run::State {
     int32_t branch = 0;
     int64_t position = trace::kNoEvent;
     bool in_place = false;  // made at the frontier: taking it back cuts it off
+    int32_t fault_branch = 0;
+    int64_t fault_event = trace::kNoEvent;
   };
   std::vector<Undo> undo;
 
@@ -201,7 +203,10 @@ std::optional<scenario::Problem> Run::inject(const scenario::Intervention& fault
   if (history.next_due() < at_us) at_us = 0;
   history.choose({.intervention = fault, .at_us = at_us});
   const int64_t last = history.trace().size() - 1;
-  state_->undo.push_back({state_->branch, from, !fork});
+  int64_t fault_event = last;
+  while (history.trace().kind_at(fault_event) != trace::EventKind::kIntervened) --fault_event;
+  const int32_t fault_branch = fork ? static_cast<int32_t>(state_->branches.size()) : state_->branch;
+  state_->undo.push_back({state_->branch, from, !fork, fault_branch, fault_event});
   if (fork) {
     const TimeUs when = fork->trace().time_at(last);
     state_->branches.push_back({name + " @ " + trace::time_text(when), state_->branch, from});
@@ -228,6 +233,21 @@ std::optional<int64_t> Run::own_after() const {
     first = std::min(first.value_or(INT64_MAX), forked.forked_after);
   }
   return first;
+}
+
+std::vector<int64_t> Run::injected_faults() const {
+  std::vector<int64_t> events;
+  int64_t last_shared = INT64_MAX;
+  for (int32_t branch = state_->branch; branch >= 0;) {
+    for (const State::Undo& done : state_->undo) {
+      if (done.fault_branch == branch && done.fault_event <= last_shared) events.push_back(done.fault_event);
+    }
+    const Branch& forked = state_->branches[static_cast<size_t>(branch)];
+    branch = forked.parent;
+    last_shared = std::min(last_shared, forked.forked_after);
+  }
+  std::sort(events.begin(), events.end());
+  return events;
 }
 
 bool Run::can_undo() const { return !state_->undo.empty(); }

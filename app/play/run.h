@@ -96,6 +96,8 @@ class Run {
   /// The event after which somebody first interfered by hand in what is being looked at; nullopt: nobody did, and
   /// it is as the scenario alone makes it.
   std::optional<int64_t> own_after() const;
+  /// The events of this branch's faults that can be undone, in order.
+  std::vector<int64_t> injected_faults() const;
   bool can_undo() const;  ///< something was done that can be taken back
   /// Makes the faults so far a part of the run.
   void forget_undo();

@@ -92,4 +92,23 @@ TEST_CASE("a fault's duration survives a branch, Undo and saving") {
   CHECK(faults_in(play::play_to_end(scenario::scenario_from_json(source, "", "").value())) == expected);
 }
 
+TEST_CASE("a branch lists the injected faults that it shares with its parent, and its own") {
+  play::Run run(with_steps("").value());
+  const auto inject = [&](const char* name, TimeUs at_us) {
+    run.seek_time(at_us);
+    REQUIRE_FALSE(run.intervene(name, at_us));
+  };
+  const auto injected = [&] {
+    std::vector<std::string> names;
+    for (const int64_t event : run.injected_faults()) names.push_back(run.trace().event(event).data.what);
+    return names;
+  };
+  inject("pause A", kSecond);
+  inject("resume A", 3 * kSecond);
+  inject("hang B", 2 * kSecond);
+  CHECK(injected() == std::vector<std::string>{"pause A", "hang B"});
+  REQUIRE(run.undo());
+  CHECK(injected() == std::vector<std::string>{"pause A", "resume A"});
+}
+
 }  // namespace lockstep::timed_faults_test

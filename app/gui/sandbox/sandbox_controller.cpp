@@ -96,11 +96,11 @@ class SandboxController final : public Controller {
     if (status_.shown) screen["sandbox"] = true;
     if (status_.shown && view_.show_everything) screen["details"] = true;
     // Before quitting, the user has saved the changes or chosen to discard them.
-    const json& source = status_.may_quit ? sandbox_.saved.content : source_to_resume();
-    constexpr size_t kUndoStepsMax = 20;
-    const auto steps = static_cast<ptrdiff_t>(std::min(sandbox_.history.size(), kUndoStepsMax));
+    std::vector<json> history = undo_steps_to_resume();
+    const json source = status_.may_quit ? sandbox_.saved.content : history.back();
+    history.pop_back();
     view_.saved["sandbox"] = {{"source", source},
-                              {"history", std::vector<json>(sandbox_.history.end() - steps, sandbox_.history.end())},
+                              {"history", history},
                               {"file", sandbox_.saved.path},
                               {"file_content", sandbox_.saved.content},
                               {"section", sandbox_.section},
@@ -133,18 +133,23 @@ class SandboxController final : public Controller {
   }
 
  private:
-  /// The source with the run's injected faults.
-  const json& source_to_resume() {
-    if (!status_.shown || !has_injected_faults(document())) {
+  /// The last sources of the history and the current one, followed by one for each of the run's injected faults.
+  std::vector<json> undo_steps_to_resume() {
+    constexpr size_t kEarlierSourcesMax = 20;
+    const auto earlier = static_cast<ptrdiff_t>(std::min(sandbox_.history.size(), kEarlierSourcesMax));
+    std::vector<json> sources(sandbox_.history.end() - earlier, sandbox_.history.end());
+    sources.push_back(sandbox_.source);
+    if (status_.may_quit || !status_.shown || !has_injected_faults(document())) {
       with_faults_.reset();
-      return sandbox_.source;
+      return sources;
     }
     const std::pair<uint64_t, int64_t> run = {document().past(), trace::last_fault_in(tape().trace())};
     if (!with_faults_ || with_faults_->first != run) {
-      const auto scripted = source_with_faults(document());
-      with_faults_ = {run, scripted ? scripted.value() : sandbox_.source};
+      with_faults_ = {run, sources_between_faults(*tape().run(), sandbox_.source)};
+      with_faults_->second.push_back(with_faults_of(*tape().run(), sandbox_.source));
     }
-    return with_faults_->second;
+    sources.insert(sources.end(), with_faults_->second.begin(), with_faults_->second.end());
+    return sources;
   }
 
   Exploration& exploration() { return workspace_.models.get<Exploration>(); }
@@ -253,21 +258,21 @@ class SandboxController final : public Controller {
     return std::nullopt;
   }
 
-  scenario::Result<json> source_with_faults(Document& played) const {
-    return with_faults_of(*played.tape().run(), sandbox_.source);
-  }
-
   /// Turns the run's injected faults into script steps. False if there are none or no script reproduces them.
   bool record_faults(Document& played) {
     if (!has_injected_faults(played)) return false;
-    const auto scripted = source_with_faults(played);
+    const play::Run& run = *played.tape().run();
+    const std::vector<json> undo_steps = sources_between_faults(run, sandbox_.source);
     const bool is_from_file = !sandbox_.saved.path.empty() &&
                               sandbox_.saved.content.value("steps", json()) == sandbox_.source.value("steps", json());
     if (!sandbox_.scenario.steps.empty() && (is_from_file || !view_.screen.is_free()))
       set_message(i18n::tr(view_.language, "sandbox.script_rewritten"));
-    const auto problem = scripted ? accept(scripted.value()) : scripted.problems().front();
-    if (problem) set_message(i18n::tr(view_.language, "sandbox.faults_not_kept", problem->message));
-    return !problem;
+    if (const auto problem = accept(with_faults_of(run, sandbox_.source))) {
+      set_message(i18n::tr(view_.language, "sandbox.faults_not_kept", problem->message));
+      return false;
+    }
+    sandbox_.history.insert(sandbox_.history.end(), undo_steps.begin(), undo_steps.end());
+    return true;
   }
 
   void restart_in_place() {
@@ -343,7 +348,8 @@ class SandboxController final : public Controller {
   Sandbox sandbox_;
   SandboxStatus status_;
   std::set<std::string> leading_bugs_;
-  std::optional<std::pair<std::pair<uint64_t, int64_t>, json>> with_faults_;  ///< for a branch and its last fault
+  /// The source after each injected fault, for a branch and its last fault.
+  std::optional<std::pair<std::pair<uint64_t, int64_t>, std::vector<json>>> with_faults_;
   bool allowed_faults_changed_ = false;
 };
 

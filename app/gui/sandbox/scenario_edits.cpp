@@ -128,8 +128,8 @@ void append_server(json& source, const Scenario& current) {
   source["servers"].push_back(server);
 }
 
-json with_faults_of(const play::Run& run, json source) {
-  const play::FaultScript script = play::fault_script_of(run);
+json with_faults_of(const play::Run& run, json source, std::span<const int64_t> left_out) {
+  const play::FaultScript script = play::fault_script_of(run, left_out);
   Scenario scripted;
   scripted.steps = script.steps;
   source["steps"] = scenario::scenario_to_json(scripted).at("steps");
@@ -141,6 +141,14 @@ json with_faults_of(const play::Run& run, json source) {
   const TimeUs end_us = run.trace().last().time_us;
   if (end_us > run.scenario().time_max_us) source["time_max_ms"] = end_us / kMillisecond + 1;
   return source;
+}
+
+std::vector<json> sources_between_faults(const play::Run& run, const json& source) {
+  const std::vector<int64_t> faults = run.injected_faults();
+  std::vector<json> sources;
+  for (size_t kept = 1; kept < faults.size(); ++kept)
+    sources.push_back(with_faults_of(run, source, std::span(faults).subspan(kept)));
+  return sources;
 }
 
 size_t remove_dangling(json& source) {

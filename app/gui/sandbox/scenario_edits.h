@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
+#include <vector>
 
 #include <nlohmann/json.hpp>
 
@@ -25,7 +27,9 @@ void append_client(nlohmann::json& source, const scenario::Scenario& current);
 void append_server(nlohmann::json& source, const scenario::Scenario& current);
 
 /// `source` with all faults of its run as its script, and with the clients that were added.
-nlohmann::json with_faults_of(const play::Run& run, nlohmann::json source);
+nlohmann::json with_faults_of(const play::Run& run, nlohmann::json source, std::span<const int64_t> left_out = {});
+/// The same with only the first injected fault, with the first two, and so on, up to all but the last.
+std::vector<nlohmann::json> sources_between_faults(const play::Run& run, const nlohmann::json& source);
 
 /// Removes the steps, claims, faults and server preferences that refer to something that no longer exists.
 /// Returns how many.

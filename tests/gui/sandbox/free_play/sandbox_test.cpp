@@ -459,6 +459,34 @@ TEST_CASE("the sandbox comes back at the same moment, with its faults and goals"
   CHECK(player.sees("goal/reached/two-holders"));
 }
 
+TEST_CASE("Undo takes faults back one at a time, also after a changed setting or a restart") {
+  std::optional<Player> player(std::in_place);
+  player->press("ctrl+b");
+  lose_a_sale(*player);
+  player->choose("client/A", {"crash"});
+  SECTION("changed setting") {
+    player->choose("resource/db", {"on"});
+    player->press("ctrl+z");
+  }
+  SECTION("restart") {
+    const nlohmann::json saved = player->app().save_state();
+    player.emplace().app().restore_state(saved, true);
+    player->settle();
+  }
+  const auto scripted_faults = [&] {
+    std::vector<std::string> names;
+    for (const scenario::Step& step : player->app().document().scenario().steps) {
+      for (const scenario::Intervention& fault : step.actions) names.push_back(scenario::name_of(fault));
+    }
+    return names;
+  };
+  for (std::vector<std::string> left = {"pause A", "resume A", "crash A"}; !left.empty(); left.pop_back()) {
+    CHECK(scripted_faults() == left);
+    player->press("ctrl+z");
+  }
+  CHECK(scripted_faults().empty());
+}
+
 TEST_CASE("the search plays a counterexample until the lock is fixed, and then says what it has covered") {
   Player player;
   player.press("ctrl+b");
