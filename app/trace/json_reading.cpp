@@ -9,6 +9,7 @@
 #include "scenario/reading.h"
 #include "scenario/schema.h"
 #include "trace/json.h"
+#include "trace/json_reader.h"
 #include "trace/json_rows.h"
 #include "trace/json_stream.h"
 #include "trace/names.h"
@@ -227,37 +228,47 @@ void add_joined_client(const Event& event, Trace& trace) {
   trace.welcome(std::move(client));
 }
 
-Result<Trace> read_json_lines(std::istream& in, const std::string& file, int64_t* missing) {
-  Trace trace;
-  int64_t count = 0;
-  std::string text;
-  int64_t number = 0;
-  migration::TraceEvents events;
-  bool has_header = false;
-  bool streamed = false;  // see write_stream_header()
-  while (next_line(in, text)) {
-    ++number;
-    if (text.size() <= scenario::kJsonBytesMax && text.find_first_not_of(" \t\r") == std::string::npos) continue;
-    LineReader reader(file + ":" + std::to_string(number));
-    json line = parse_line(text, reader);
-    if (streamed && reader.failed() && in.eof()) break;
-    if (!reader.failed() && !has_header) trace = read_header(line, count, reader);
-    if (!reader.failed() && has_header) {
-      events.convert(line);
-      read_event(line, trace, reader);
-    }
-    if (reader.failed()) return reader.problem();
-    if (!has_header) events = migration::TraceEvents(line, trace.header().scenario);
-    if (std::max(count, trace.size()) > kEventsMax)
-      return Problem{file, "", i18n::diagnostic("error.trace.too_many_events", kEventsMax)};
-    has_header = true;
-    if (trace.empty()) streamed = trace.header().source == Source::kLive && !line.contains("events");
-    if (streamed && !trace.empty()) add_joined_client(trace.event(trace.size() - 1), trace);
+JsonLinesReader::JsonLinesReader(std::istream& in, std::string file) : in_(in), file_(std::move(file)) {}
+
+bool JsonLinesReader::advance() {
+  if (problem_ || !next_line(in_, text_)) return false;
+  ++line_number_;
+  if (text_.size() <= scenario::kJsonBytesMax && text_.find_first_not_of(" \t\r") == std::string::npos) return true;
+  LineReader reader(file_ + ":" + std::to_string(line_number_));
+  json line = parse_line(text_, reader);
+  if (is_streamed_ && reader.failed() && in_.eof()) return false;
+  if (!reader.failed() && !has_header_) trace_ = read_header(line, announced_events_, reader);
+  if (!reader.failed() && has_header_) {
+    events_.convert(line);
+    read_event(line, trace_, reader);
   }
-  if (in.bad()) return Problem{file, "", i18n::diagnostic("error.trace.read")};
-  if (!has_header) return Problem{file, "", i18n::diagnostic("error.trace.empty")};
-  if (missing != nullptr) *missing = std::max<int64_t>(0, count - trace.size());
-  return trace;
+  if (reader.failed()) {
+    problem_ = reader.problem();
+    return false;
+  }
+  if (!has_header_) events_ = migration::TraceEvents(line, trace_.header().scenario);
+  if (std::max(announced_events_, trace_.size()) > kEventsMax) {
+    problem_ = Problem{file_, "", i18n::diagnostic("error.trace.too_many_events", kEventsMax)};
+    return false;
+  }
+  has_header_ = true;
+  if (trace_.empty()) is_streamed_ = trace_.header().source == Source::kLive && !line.contains("events");
+  if (is_streamed_ && !trace_.empty()) add_joined_client(trace_.event(trace_.size() - 1), trace_);
+  return true;
+}
+
+Result<Trace> JsonLinesReader::take_trace(int64_t* missing) {
+  if (problem_) return *problem_;
+  if (in_.bad()) return Problem{file_, "", i18n::diagnostic("error.trace.read")};
+  if (!has_header_) return Problem{file_, "", i18n::diagnostic("error.trace.empty")};
+  if (missing != nullptr) *missing = std::max<int64_t>(0, announced_events_ - trace_.size());
+  return std::move(trace_);
+}
+
+Result<Trace> read_json_lines(std::istream& in, const std::string& file, int64_t* missing) {
+  JsonLinesReader reader(in, file);
+  while (reader.advance()) continue;
+  return reader.take_trace(missing);
 }
 
 }  // namespace lockstep::trace

@@ -24,19 +24,6 @@ using scenario::Problem;
 using scenario::Result;
 using scenario::Scenario;
 
-/// Reads at least the first line, which shows whether the file is a trace.
-std::string read_start(std::istream& in) {
-  constexpr size_t kBlockBytes = 4096;
-  std::string start;
-  while (in && start.size() <= scenario::kJsonBytesMax && first_line_end(start) == std::string::npos) {
-    const size_t size = start.size();
-    start.resize(std::min(2 * size, scenario::kJsonBytesMax) + kBlockBytes);
-    in.read(start.data() + size, static_cast<std::streamsize>(start.size() - size));
-    start.resize(size + static_cast<size_t>(in.gcount()));
-  }
-  return start;
-}
-
 Result<Opened> open_trace(std::istream& in, const std::string& path) {
   Opened opened;
   Result<trace::Trace> recorded = trace::read_json_lines(in, path, &opened.missing_events);
@@ -143,6 +130,18 @@ Result<Scenario> scenario_among(const std::vector<T>& list, const std::string& i
 }
 
 }  // namespace
+
+std::string read_start(std::istream& in) {
+  constexpr size_t kBlockBytes = 4096;
+  std::string start;
+  while (in && start.size() <= scenario::kJsonBytesMax && first_line_end(start) == std::string::npos) {
+    const size_t size = start.size();
+    start.resize(std::min(2 * size, scenario::kJsonBytesMax) + kBlockBytes);
+    in.read(start.data() + size, static_cast<std::streamsize>(start.size() - size));
+    start.resize(size + static_cast<size_t>(in.gcount()));
+  }
+  return start;
+}
 
 Result<Opened> open_file(const std::string& path) {
   if (path.starts_with(kCheckpointScheme)) return open_lesson(checkpoint_lesson(path));

@@ -1,6 +1,7 @@
 // Opening whatever FILE the command line or the window names: a lesson, a scenario or a trace.
 #pragma once
 
+#include <iosfwd>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,6 +24,9 @@ struct Opened {
   std::optional<trace::Trace> recorded;        ///< set: it is a trace
   int64_t missing_events = 0;                  ///< of a trace that has been cut off
 };
+
+/// Reads at least the first line, which shows whether the file is a trace.
+std::string read_start(std::istream& in);
 
 /// Reads the file, whichever it is; a scenario's conditions are checked too. "-" is standard input.
 scenario::Result<Opened> open_file(const std::string& path);

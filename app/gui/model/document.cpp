@@ -27,13 +27,19 @@ Result<std::unique_ptr<Document>> Document::open(const std::string& path) {
   Result<course::Opened> opened = course::open_file(path);
   if (!opened) return opened.problems();
   course::Opened& what = opened.value();
-  play::Run run = what.recorded ? play::Run(std::move(*what.recorded)) : play::Run(what.scenario);
-  std::unique_ptr<Document> document(new Document(path, tape_of(std::move(run))));
+  if (what.recorded) return of_trace(path, std::move(*what.recorded));
+  std::unique_ptr<Document> document(new Document(path, tape_of(play::Run(what.scenario))));
   document->lesson_ = std::move(what.lesson);
   if (document->lesson_) document->session_.emplace(document->lesson_, std::nullopt);
   if (what.drill) document->id_ = what.drill->id, document->title_ = what.drill->title;
   if (what.challenge) document->attempt_.emplace(std::move(what.challenge));
   if (document->attempt_) document->show_attempt();
+  document->refresh();
+  return document;
+}
+
+std::unique_ptr<Document> Document::of_trace(const std::string& path, trace::Trace recorded) {
+  std::unique_ptr<Document> document(new Document(path, tape_of(play::Run(std::move(recorded)))));
   document->refresh();
   return document;
 }

@@ -32,6 +32,8 @@ class Document {
   /// A run that stands somewhere already, of something with this id and title.
   static std::unique_ptr<Document> of_run(std::string id, scenario::Text title, play::Run run);
 
+  /// The trace that has been read from this file.
+  static std::unique_ptr<Document> of_trace(const std::string& path, trace::Trace recorded);
   /// A lesson that has no file of its own.
   static std::unique_ptr<Document> of_lesson(std::shared_ptr<const course::Lesson> lesson);
   /// A challenge that an assignment embeds.

@@ -39,13 +39,18 @@ std::vector<scenario::Problem> Workspace::open(const std::string& file) {
     return problems;
   }
   if (!opened) return opened.problems();
-  show(std::move(opened.value()));
-  if (path.starts_with(course::kCheckpointScheme) || lecture::is_part_address(path)) return {};
+  show_file(std::move(opened.value()));
+  return {};
+}
+
+void Workspace::show_file(std::unique_ptr<Document> next) {
+  const std::string path = next->file();
+  show(std::move(next));
+  if (path.starts_with(course::kCheckpointScheme) || lecture::is_part_address(path)) return;
   std::error_code error;
   const auto same_file = [&](const CourseEntry& entry) { return std::filesystem::equivalent(entry.file, path, error); };
-  if (path != "-" && std::none_of(entries.begin(), entries.end(), same_file))
+  if (path != "-" && std::none_of(catalog.entries.begin(), catalog.entries.end(), same_file))
     note_opened(view.recent, base::normal_path_text(std::filesystem::absolute(path)));
-  return {};
 }
 
 bool Workspace::try_open(const std::string& file) {

@@ -38,6 +38,8 @@ class Workspace {
   bool try_open(const std::string& file);
   /// Replaces the document and resets the view.
   void show(std::unique_ptr<Document> next);
+  /// Also lists its file among the recent ones, unless that is part of the course.
+  void show_file(std::unique_ptr<Document> next);
 
   /// Updates playhead, timeline and document. Call it after moving the tape.
   void after_seek();

@@ -18,6 +18,7 @@
 #include "gui/player/homework.h"
 #include "gui/player/route/variant_switch.h"
 #include "gui/player/turns/turn_state.h"
+#include "gui/sandbox/large_trace.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::gui {
@@ -43,6 +44,7 @@ class LessonController final : public Controller {
  public:
   explicit LessonController(Workspace& workspace) : Controller(workspace) {
     on<cmd::Open>([this](const auto& command) {
+      if (is_large_trace(command.file)) return workspace_.run(cmd::OpenLargeTrace{command.file});
       if (workspace_.try_open(command.file) && command.step > 0) show_step(command.step);
     });
     on<cmd::GoToStep>([this](const auto& command) { show_step_of(command.variant, command.step); });

@@ -20,6 +20,7 @@
 #include "gui/model/templates.h"
 #include "gui/player/homework.h"
 #include "gui/sandbox/file_dialog.h"
+#include "gui/sandbox/large_trace.h"
 #include "gui/sandbox/link_question.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
@@ -246,18 +247,23 @@ class FileController final : public Controller {
   }
 
   void open(const std::string& path) {
+    if (is_large_trace(path)) {
+      close_dialogs();
+      return workspace_.run(cmd::OpenLargeTrace{path});
+    }
     if (is_progress_file(path)) return import_progress(path);
     if (is_plan_file(path)) {
       close_dialogs();
       return workspace_.run(cmd::OpenPlan{path});
     }
-    const auto opened = Document::open(path);
+    auto opened = Document::open(path);
     if (!opened && !is_homework_file(path)) return fail(opened.problems().front());
     if (course::kind_of(json_in_file(path)) == course::FileKind::kScenario) {
       note_opened(view_.recent, path);
       return load({scenario_file_of(*opened.value())});
     }
     close_dialogs();
+    if (opened) return workspace_.show_file(std::move(opened.value()));
     workspace_.try_open(path);
   }
 
