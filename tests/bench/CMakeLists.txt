@@ -60,4 +60,7 @@ add_dependencies(bench_export lockstep)
 add_custom_target(bench_commands)  # likewise
 add_dependencies(bench_commands lockstep)
 
+add_custom_target(bench_features)  # likewise
+add_dependencies(bench_features lockstep)
+
 add_custom_target(bench_build)  # a script that builds in a temporary folder

@@ -1,4 +1,4 @@
-"""Compares the CPU time of building version 0.4.0 and the working tree: from scratch, and after an edit in app/gui.
+"""Compares the CPU time of building version 0.5.0 and the working tree: from scratch, and after an edit in app/gui.
 
 Needs the Git history. The two builds run at the same time with one job each, so that both meet the same load.
 """
@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-RELEASE = "cf05ed09"
+RELEASE = "28441a8c"
 TARGETS = ("lockstep", "lockstep_installed")  # as in app/run
 
 
@@ -54,7 +54,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor() as pool:
         sources = (unpack(["git", "archive", RELEASE], Path(folder, "released")),
                    unpack(["tar", "-c", "--ignore-failed-read", *files], Path(folder, "current")))
-        print("| Build | 0.4.0, CPU-s | MB | Current, CPU-s | MB | Time ratio |\n| --- |" + " ---: |" * 5)
+        print("| Build | 0.5.0, CPU-s | MB | Current, CPU-s | MB | Time ratio |\n| --- |" + " ---: |" * 5)
         for name, step in (("From scratch", build_cold), ("After an edit in `app/gui`", rebuild_after_edits)):
             released, current = pool.map(step, sources)
             figures = " | ".join(f"{figure:,.0f}" for figure in (*released, *current))

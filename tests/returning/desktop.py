@@ -244,11 +244,14 @@ class Desktop(Program, User):
         self.has_seen_screen = not screen.moving or "shift" in key
         return screen
 
-    def open_file(self, path):
+    def type_path(self, path):
         self.press("ctrl+o")
         self.see("dialog/open")
         self.press("ctrl+a")
         self.type(str(path))
+
+    def open_file(self, path):
+        self.type_path(path)
         self.press("Enter")
 
     def results(self):
