@@ -277,12 +277,7 @@ void Window::begin_context(ImFontAtlas* fonts) {
   io.ConfigInputTextCursorBlink = false;  // nothing moves by itself
   io.ClipboardUserData = this;
   io.GetClipboardTextFn = [](void* of) {
-    Window& self = *static_cast<Window*>(of);
-    const char* text = glfwGetClipboardString(self.window_);
-    self.pasted_ = text == nullptr ? "" : text;
-    self.pasted_.erase(self.pasted_.find_last_not_of("\r\n") + 1);
-    std::replace(self.pasted_.begin(), self.pasted_.end(), '\n', ' ');  // Every field has one line.
-    return self.pasted_.c_str();
+    return glfwGetClipboardString(static_cast<Window*>(of)->window_);
   };
   io.SetClipboardTextFn = [](void* of, const char* text) {
     glfwSetClipboardString(static_cast<Window*>(of)->window_, text);

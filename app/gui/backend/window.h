@@ -121,7 +121,6 @@ class Window {
   std::shared_ptr<Keyboard> keyboard_ = std::make_shared<Keyboard>(input_);
   std::unique_ptr<InputMethod> input_method_;  ///< may be nullptr
   float caret_height_ = 0;
-  std::string pasted_;
   mutable scene::Size framebuffer_ = {};
   mutable bool geometry_changed_ = true;
   mutable std::optional<scene::Size> announced_size_ = {};  ///< by an event, until the window really has it

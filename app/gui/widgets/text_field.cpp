@@ -32,12 +32,17 @@ std::string with_replaced(std::string_view text, std::string_view from, std::str
 std::string to_single_line(std::string_view text) { return with_replaced(with_stand_ins(text), "\n", kLineBreak); }
 std::string from_single_line(std::string_view text) { return with_replaced(without_stand_ins(text), kLineBreak, "\n"); }
 
+std::string paste_as_line(std::string_view text) {
+  return with_stand_ins(with_replaced(text.substr(0, text.find_last_not_of('\n') + 1), "\n", " "));
+}
+
 using Convert = std::string (*)(std::string_view);
 
 /// Between the user's text and what InputText edits.
 struct Encoding {
   Convert encode = with_stand_ins;
   Convert decode = without_stand_ins;
+  Convert paste = paste_as_line;
 };
 
 /// InputText edits its own copy of the text, which must be discarded if the caller has replaced the original.
@@ -98,7 +103,7 @@ class StandInClipboard {
   static const char* paste(void* user) {
     auto& self = *static_cast<StandInClipboard*>(user);
     const char* text = self.get_(self.user_);
-    self.pasted_ = self.encoding_.encode(text == nullptr ? "" : text);
+    self.pasted_ = self.encoding_.paste(with_replaced(text == nullptr ? "" : text, "\r\n", "\n"));
     return self.pasted_.c_str();
   }
   static void copy(void* user, const char* text) {
@@ -213,7 +218,7 @@ bool draw_host_input(const Ui& ui, const FieldSpec& spec, const Rect& box, bool 
 void edit_unseen(const Ui& ui, const FieldSpec& spec, const Rect& caret, bool moved, Typed& typed) {
   push_font(ui.fonts.at(ui.font(kBodyText)).font);
   ImGui::PushStyleVar(ImGuiStyleVar_Alpha, 0.0f);
-  edit_in(spec, caret, {to_single_line, from_single_line}, moved, typed);
+  edit_in(spec, caret, {to_single_line, from_single_line, to_single_line}, moved, typed);
   ImGui::PopStyleVar();
   ImGui::PopFont();
 }

@@ -110,7 +110,7 @@ function listenToKeyboard() {
   listen(window, "paste", (event) => {
     if (event.target === field) return;
     event.preventDefault();
-    input.paste(event.clipboardData.getData("text").replace(/[\r\n]+$/, "").replace(/\r?\n/g, " "));
+    input.paste(event.clipboardData.getData("text"));
   });
 }
 
