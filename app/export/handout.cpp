@@ -132,11 +132,13 @@ struct Booklet {
 
   /// What follows the pages of the lessons. Either may have no parts.
   std::vector<Content> closing_pages(trace::Language language) const {
+    Content summary = {.title = i18n::tr(language, "handout.summary"), .parts = summaries, .has_picture = false};
+    if (!summaries.empty() && summaries.front().heading == summary.title) summary.parts.front().heading.clear();
     return {{.title = i18n::tr(language, "handout.later_questions"),
              .note = i18n::tr(language, "handout.see_slides"),
              .parts = answer_boxes,
              .has_picture = false},
-            {.title = i18n::tr(language, "handout.summary"), .parts = summaries, .has_picture = false}};
+            summary};
   }
 };
 

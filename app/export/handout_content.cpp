@@ -1,6 +1,7 @@
 #include "export/handout_content.h"
 
 #include <algorithm>
+#include <charconv>
 #include <map>
 #include <sstream>
 #include <utility>
@@ -35,6 +36,8 @@ std::vector<Paragraph> prose_of(const std::string& markdown) {
   for (const course::Paragraph& read : course::paragraphs_of(markdown)) {
     Paragraph paragraph = {.markup = markup_of(read)};
     if (read.depth > 0) paragraph.mark = Mark::kBullet;
+    if (std::from_chars(read.marker.data(), read.marker.data() + read.marker.size(), paragraph.number).ec == std::errc())
+      paragraph.mark = Mark::kListNumber;
     paragraphs.push_back(std::move(paragraph));
   }
   return paragraphs;

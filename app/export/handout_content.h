@@ -18,6 +18,7 @@ enum class Mark : uint8_t {
   kBox,     ///< to tick
   kTicked,  ///< the right answer
   kNumber,  ///< of a listing's line: the paragraph's `number`
+  kListNumber,  ///< of a list's item: likewise
   kHolds,   ///< of a claim
 };
 

@@ -122,7 +122,7 @@ class Setter {
   float indent_of(const Paragraph& paragraph) const {
     if (paragraph.mark == Mark::kNone) return 0;
     if (paragraph.mark == Mark::kBox || paragraph.mark == Mark::kTicked) return 3 * size_;
-    return (paragraph.mark == Mark::kNumber ? 1.7f : 1.35f) * size_;
+    return (paragraph.mark == Mark::kNumber || paragraph.mark == Mark::kListNumber ? 1.7f : 1.35f) * size_;
   }
 
   void draw_mark(const Paragraph& paragraph, Point at) {
@@ -139,6 +139,9 @@ class Setter {
         sheet_.shapes.shapes.emplace_back(dot);
         return;
       }
+      case Mark::kListNumber:
+        put(std::to_string(paragraph.number) + ".", at, indent_of(paragraph), {size_});
+        return;
       case Mark::kNumber:
         put(std::to_string(paragraph.number), at, 1.35f * size_, {kCode, Role::kTextDim, true, scene::Align::kRight});
         return;
