@@ -191,6 +191,11 @@ std::optional<scenario::Problem> LectureStore::save(const SavedLecture& lecture)
   return scenario::write_file(stem_ + ".json", [&](std::ostream& out) { out << text << '\n'; });
 }
 
+void LectureStore::close() {
+  stem_.clear();
+  lock_.reset();
+}
+
 void LectureStore::discard() {
   found_.reset();
   if (stem_.empty()) return;

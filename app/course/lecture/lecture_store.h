@@ -76,6 +76,8 @@ class LectureStore {
   [[nodiscard]] std::optional<scenario::Problem> save(const SavedLecture& lecture) const;
   /// Deletes the saved lecture and its vote, but not the vote log.
   void discard();
+  /// Lets another store open the lecture, while others still refer to this one. It saves nothing afterwards.
+  void close();
 
  private:
   void read();

@@ -81,7 +81,11 @@ class ResumeController final : public Controller {
   /// The lecture stays saved, and F5 presents a single lesson again.
   void put_away() {
     note_left();
-    if (store_ != nullptr && finished_) store_->discard();
+    if (store_ != nullptr && finished_) {
+      last_finished_ = store_->name();
+      store_->discard();
+    }
+    if (store_ != nullptr) store_->close();  // The options of `present` share it.
     store_.reset();
     status_ = {};
     lecture_ = {};
@@ -158,6 +162,10 @@ class ResumeController final : public Controller {
     if (const auto& plan = playlist.value().plan) workspace_.run(cmd::FollowLecturePlan{*plan, source.site});
     workspace_.run(cmd::PresentFiles{playlist.value().files});
     begin();
+#if LOCKSTEP_WITH_CLASSROOM
+    // A lecture that is given again has another class, which needs its own link and log.
+    if (std::exchange(last_finished_, {}) == name) workspace_.run(cmd::RestartVoting{});
+#endif
   }
 
   void begin() {
@@ -278,6 +286,7 @@ class ResumeController final : public Controller {
   UnfinishedLectures unfinished_;
   lecture::SavedLecture lecture_;
   lecture::SavedLecture saved_;
+  std::string last_finished_;  ///< the name of the previous lecture, if it reached its last slide
   std::string file_;
   std::string file_name_;      ///< the stable one of `file_`
   bool is_from_page_ = false;  ///< cmd::PresentLecture or cmd::ResumeLecture has started it
