@@ -374,6 +374,33 @@ class Changes(LectureCase):
         teacher.kill()
         self.assertEqual(teacher.present("lecture-90 --vote"), link)
 
+    def test_a_finished_lecture_gets_a_new_class_when_it_is_given_again(self):
+        teacher = self.teacher
+        link = teacher.present("lecture-45 --vote")
+        Voter(Room(link), "Ann")
+        teacher.see(OPENING)
+        teacher.press("g", BACK, "End", "Enter")
+        teacher.turn(NEXT, NEXT)
+        teacher.press("Escape", "ctrl+h")
+        teacher.click("area/teach")
+        teacher.click("teach/lecture-45")
+        screen = teacher.see("vote/code")
+        self.assertFalse(screen.shows(urlsplit(link).path))
+        self.assertFalse(screen.shows("open in another window"))
+
+    def test_the_banner_of_a_resumed_lecture_leaves_the_clock_visible(self):
+        teacher = self.teacher
+        teacher.present("lecture-45")
+        teacher.jump(5, 8)
+        teacher.kill()
+        teacher.present("lecture-45")
+        teacher.see("lecture/afresh")
+        screen = teacher.wait_for_controls(shown=False)
+        status = next(line for line in screen.lines if CLOCK.search(line["text"]))
+        banner = screen.items["lecture/banner"]
+        least_margin = 1.5 * status["px"]  # A line has only its center, from which its right end follows.
+        self.assertLess(2 * status["x"] - least_margin, banner["x"] - banner["width"] / 2)
+
     def test_a_vote_after_f5(self):
         teacher = self.teacher
         teacher.launch("open L08 --lang en")

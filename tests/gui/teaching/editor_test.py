@@ -1,6 +1,7 @@
 """Builds a lecture on the Teach page, and gives it."""
 
 import json
+import subprocess
 import unittest
 from pathlib import Path
 
@@ -59,6 +60,24 @@ class Editor(HomeworkCase):
                   see("2 clients: A and B"), keys("g"), not_see("run-"), keys("escape"),
                   page_down(2), see("Between"), page_down(1), see("The situation so far"),
                   keys("pageup"), see("Between"), keys("pageup"), see("step 2 of 6"))
+
+    def test_pasted_lines_stay_lines_in_a_text_and_are_joined_in_a_title(self):
+        self.write_plan({"title": "Old", "text": "- one\n- two\n"})
+        self.edit(press("editor/slide-text"), keys("ctrl+a", "ctrl+c", "right", "ctrl+v"),
+                  press("editor/slide-title"), keys("ctrl+a", "ctrl+v"))
+        self.assertEqual(self.plan()["parts"], [{"title": "- one - two", "text": "- one\n- two\n" * 2}])
+
+    def test_a_saved_file_is_announced_until_the_plan_changes(self):
+        self.write_plan({"lesson": "L08"})
+        saved = [{"wait_until": {"on_screen": "Week-7-notes.html", "frames": 100000}}]
+        self.edit(press("editor/print-notes"), saved, press("editor/add-text"), not_see("Week-7-notes.html"))
+
+    def test_the_handout_keeps_the_numbers_of_a_list_and_prints_its_heading_once(self):
+        self.write_plan({"lesson": "L18", "to": "a-paused"}, {"title": "Summary", "text": "1. Fence\n2. Retry"})
+        self.program.output(f"draw {self.progress.parent}/plans/my-lecture.json --handout --answers --out all.pdf")
+        text = subprocess.check_output(["pdftotext", "-layout", self.home / "all.pdf", "-"], encoding="utf-8")
+        self.assertRegex(text, r"1\. +Fence\s+2\. +Retry")
+        self.assertEqual(text.count("Summary"), 1)
 
     def test_f5_presents_the_plan_that_is_being_edited(self):
         self.write_plan({"lesson": "L08"})

@@ -14,8 +14,10 @@
 #include "gui/model/gui.h"
 #include "gui/model/problem_text.h"
 #include "gui/sandbox/file_dialog.h"
+#include "gui/teaching/editor/state.h"
 #include "gui/teaching/jobs/teach_files.h"
 #include "gui/teaching/lecture/homework_site.h"
+#include "gui/teaching/lecture/resume.h"
 #include "platform/browser.h"
 #include "platform/output.h"
 #include "platform/places.h"
@@ -31,6 +33,9 @@ class TeachJobsController final : public Controller {
     workspace.models.publish(state_);
     on<cmd::SaveLectureFile>([this](const auto& command) { save_lecture_file(command.kind, command.plan); });
     on<cmd::OpenSavedFile>([this](const auto& command) { open_saved(command); });
+    const auto forget = [this] { forget_saved_files(); };
+    on<cmd::EditPlan>(forget);
+    on<cmd::PresentLecture>(forget);
 #if LOCKSTEP_WITH_EXPORT
     on<cmd::SelectScoredAssignment>([this](const auto& command) { select(command.index); });
     on<cmd::ChooseScoredAssignment>([this] { choose_assignment(); });
@@ -47,6 +52,8 @@ class TeachJobsController final : public Controller {
   }
 
   void before_draw() override {
+    if (!state_.lecture_files.empty() && changed_at(state_.lecture_files.back().plan) != plan_changed_at_)
+      forget_saved_files();
     if (view_.page == Page::kTeach && state_.assignments.empty())
       state_.assignments = assessment::built_in_assignments();
   }
@@ -89,8 +96,19 @@ class TeachJobsController final : public Controller {
     ++state_.scorings;
   }
 
-  void save_lecture_file(TeachJobKind kind, const std::string& plan) {
+  static std::filesystem::file_time_type changed_at(const std::string& file) {
+    std::error_code error;
+    return std::filesystem::last_write_time(file, error);
+  }
+
+  /// Removes their messages from the page.
+  void forget_saved_files() {
     if (running_ == nullptr) state_.lecture_files.clear();
+  }
+
+  void save_lecture_file(TeachJobKind kind, const std::string& plan) {
+    forget_saved_files();
+    plan_changed_at_ = changed_at(plan);
     const LectureFile file = {kind, plan, view_.language, view_.theme, saved_homework_site(view_)};
     TeachJob& job = state_.lecture_files.emplace_back(TeachJob{kind, plan});
     if (kind == TeachJobKind::kPlan) {
@@ -159,7 +177,8 @@ class TeachJobsController final : public Controller {
 
   const bool starts_programs_;  // A scripted window starts no other program.
   TeachJobs state_;
-  TeachJob* running_ = nullptr;  ///< in `state_`
+  std::filesystem::file_time_type plan_changed_at_;  ///< when the last lecture file was asked for
+  TeachJob* running_ = nullptr;                      ///< in `state_`
   std::deque<WaitingJob> waiting_;
   ScoredHandIns scoring_;  ///< belongs to the thread while a gradebook is made
   Taking task_;            ///< declared last: its thread uses `scoring_`

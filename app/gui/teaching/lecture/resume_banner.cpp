@@ -6,6 +6,7 @@
 #include "gui/model/panel.h"
 #include "gui/player/side_by_side/side_by_side.h"
 #include "gui/teaching/lecture/resume.h"
+#include "gui/teaching/presenting/presenter_bar.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
@@ -24,10 +25,11 @@ void draw_resume_banner(const Frame& frame, scene::Rect rect) {
   const ButtonSpec afresh = {.id = "lecture/afresh", .text = frame.words("lecture.afresh"), .key = "Ctrl+N"};
   const float margin = ui.em(0.3F);
   const float buttons = button_size(ui, dismiss).w + ui.em(0.5F) + button_size(ui, afresh).w + 1;
-  constexpr float kWidthShare = 0.66F;  // The step and the clock are to the left.
   constexpr float kTextEmMin = 8;
-  const float width = std::round(kWidthShare * rect.w) - 2 * margin;
-  const float text_width = std::max(ui.em(kTextEmMin), width - buttons - 5 * margin);
+  // Beside a picture, the status can be as large as body text.
+  const float status_width = frame.ui.width(presenter_status(frame), kBodyText) + frame.ui.em(2.4F);
+  const float text_width = std::max(ui.em(kTextEmMin), rect.w - status_width - buttons - 5 * margin);
+  const float width = std::min(rect.w, std::round(text_width + buttons + 5 * margin));
 
   std::vector<std::string> lines;
   const auto add = [&](const std::string& text) {
@@ -38,6 +40,7 @@ void draw_resume_banner(const Frame& frame, scene::Rect rect) {
   const float height = ui.row_height() + static_cast<float>(lines.size() - 1) * ui.line_height() + 2 * margin;
   const scene::Rect box = {rect.right() - width, rect.bottom() - height, width, height};
   const Pane pane(ui, {.id = "resume", .rect = box, .role = scene::Role::kWarnWash, .over = true});
+  ui.items.add({.id = "lecture/banner", .rect = box});
   const float top = box.y + margin + (ui.row_height() - ui.line_height()) / 2;
   draw_text_lines(ui, lines, {box.x + 2 * margin, top, text_width + margin, ui.line_height()}, kBodyText);
   ImGui::SetCursorScreenPos({box.right() - margin - buttons, box.y + margin});

@@ -95,12 +95,16 @@ std::string presented_step(const Frame& frame) {
   return step_text(document, frame.ui.language);
 }
 
+std::string presenter_status(const Frame& frame) {
+  if (frame.view.presenter.text_slide) return presenter_clock(frame);
+  return lesson_number_prefix(frame) + presented_step(frame) + "  ·  " + presenter_clock(frame);
+}
+
 void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   Ui ui = frame.ui;
   ui.px = presenter_small_px(ui.px);
   const bool has_lesson = !frame.view.presenter.text_slide;
-  const std::string status =
-      (has_lesson ? lesson_number_prefix(frame) + presented_step(frame) + "  ·  " : "") + presenter_clock(frame);
+  const std::string status = presenter_status(frame);
   const bool shown = frame.view.presenter.shows_controls || rect.contains(frame.mouse);
   ui.floor_px = 0;  // The buttons are for the teacher, and the status is for the class too.
   const Ui& status_ui = shown ? ui : frame.ui;
