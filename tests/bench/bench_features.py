@@ -28,7 +28,7 @@ class Feature(NamedTuple):
 
 def run_features(file: str) -> list[Feature]:
     return [
-        Feature("Open", (f"open {file}",), "free/scrub"),
+        Feature("Open", (f"open {file}",), "light/1"),
         Feature("Details", ("F3",)),
         Feature("Go to the end", ("End",)),
         Feature("Inspector", ("F4",)),
