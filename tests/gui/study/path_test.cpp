@@ -20,7 +20,9 @@ void drive_in_turn(const std::vector<std::string>& scripts) {
   REQUIRE(mkdtemp(folder.data()) != nullptr);
   for (const std::string& name : scripts) {
     const std::string file = scenario::data_folder() + "/tests/gui/drives/" + name;
-    const Finished outcome = screen.run({built::kBinary, "drive", file, "--progress", folder + "/progress.json"}, 280);
+    constexpr int kHangSeconds = 800;  // The path on real servers takes five minutes on a busy machine.
+    const Finished outcome =
+        screen.run({built::kBinary, "drive", file, "--progress", folder + "/progress.json"}, kHangSeconds);
     INFO(name << ": " << outcome.errors);
     CHECK(outcome.exit_code == 0);
   }
