@@ -14,7 +14,7 @@
 
 #include "base/utf8.h"
 #include "gui/details/tabs/tabs.h"
-#include "gui/sandbox/large_trace.h"
+#include "gui/model/large_trace.h"
 #include "gui/study/exercise/grading.h"
 #include "scenario/schema.h"
 

@@ -13,12 +13,12 @@
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/commands/turn_commands.h"
 #include "gui/model/controller.h"
+#include "gui/model/large_trace.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/signals.h"
 #include "gui/player/homework.h"
 #include "gui/player/route/variant_switch.h"
 #include "gui/player/turns/turn_state.h"
-#include "gui/sandbox/large_trace.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::gui {

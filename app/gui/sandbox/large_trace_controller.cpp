@@ -4,13 +4,11 @@
 #include <fstream>
 #include <utility>
 
-#include "course/catalog/opening.h"
-#include "course/lesson/file_kind.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/controller.h"
+#include "gui/model/large_trace.h"
 #include "gui/model/signals.h"
 #include "gui/sandbox/free_play/search_slices.h"
-#include "gui/sandbox/large_trace.h"
 #include "gui/sandbox/scenario_files.h"
 #include "scenario/reading.h"
 #include "trace/json_reader.h"
@@ -79,14 +77,6 @@ class LargeTraceController final : public Controller {
 };
 
 }  // namespace
-
-bool is_large_trace(const std::string& path) {
-  constexpr uintmax_t kLargeBytes = uintmax_t{4} << 20;
-  std::error_code error;
-  if (std::filesystem::file_size(path, error) < kLargeBytes || error) return false;
-  scenario::Result<std::ifstream> in = scenario::open_input(path);
-  return in && course::is_trace(course::read_start(in.value()));
-}
 
 std::unique_ptr<Controller> large_trace_controller(Workspace& workspace, const GuiOptions& /*options*/) {
   return std::make_unique<LargeTraceController>(workspace);

@@ -1,5 +1,5 @@
 // A trace that takes the window many frames to read.
-#include "gui/sandbox/large_trace.h"
+#include "gui/model/large_trace.h"
 
 #include <unistd.h>
 
