@@ -66,12 +66,13 @@ int64_t first_missed_step(const trace::Trace& whole) {
   return 0;
 }
 
-}  // namespace
-
-Outlook outlook_of(const Run& run) {
-  const trace::Trace whole = run.whole();
+Outlook outlook_in(const trace::Trace& whole) {
   return {last_progress_in(whole), whole.size() - 1, whole.last().time_us, first_missed_step(whole)};
 }
+
+}  // namespace
+
+Outlook outlook_of(const Run& run) { return run.ended() ? outlook_in(run.trace()) : outlook_in(run.whole()); }
 
 bool is_idle(const Run& run, const Outlook& outlook) {
   if (run.position() < outlook.last_progress || run.position() >= outlook.last_event) return false;

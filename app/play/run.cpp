@@ -83,6 +83,11 @@ void Run::simulate_to_end() {
   while (simulate_step()) continue;
 }
 
+void Run::forget_future() {
+  state_->history() = state_->history().fork(position());
+  state_->look_at(state_->branch, position());
+}
+
 std::optional<TimeUs> Run::next_time() {
   const int64_t next = position() + 1;
   if (next < trace().size()) return trace().time_at(next);

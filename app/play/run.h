@@ -57,6 +57,8 @@ class Run {
   /// Simulates until the frontier's time reaches `time_us`, or the end.
   void simulate_until(TimeUs time_us);
   void simulate_to_end();
+  /// Moves the frontier back to the end of the position's choice. Requires that nobody has interfered after it.
+  void forget_future();
 
   /// When something happens next after the position, as far as can be told without simulating it; nullopt if
   /// nothing does.

@@ -1,4 +1,4 @@
-// Writes a live trace as JSON Lines while it grows, so that the file survives a crash of the writer.
+// Writes a trace as JSON Lines in parts: to show the progress, or so that a live run's file survives a crash.
 #pragma once
 
 #include <iosfwd>
@@ -11,11 +11,15 @@ namespace lockstep::trace {
 /// adds the clients that joined later to the scenario.
 void write_stream_header(const Trace& trace, std::ostream& out);
 
+/// The first line of write_json_lines().
+void write_header(const Trace& trace, std::ostream& out);
+
 class EventLineWriter {
  public:
   explicit EventLineWriter(const Trace& trace) : trace_(trace), before_(trace), after_(trace) {}
-  /// Writes the events that were added since the last call.
-  void write_new(std::ostream& out);
+  /// Writes the events that are not written yet, but at most `limit` of them.
+  void write_new(std::ostream& out, int64_t limit = INT64_MAX);
+  int64_t written() const { return before_.index() + 1; }
 
  private:
   const Trace& trace_;

@@ -270,8 +270,10 @@ nlohmann::ordered_json event_to_json(const Event& event) {
   return object;
 }
 
+void write_header(const Trace& trace, std::ostream& out) { write_line(header_line(trace), out); }
+
 void write_json_lines(const Trace& trace, std::ostream& out) {
-  write_line(header_line(trace), out);
+  write_header(trace, out);
   EventLineWriter(trace).write_new(out);
 }
 
@@ -281,9 +283,10 @@ void write_stream_header(const Trace& trace, std::ostream& out) {
   write_line(header, out);
 }
 
-void EventLineWriter::write_new(std::ostream& out) {
+void EventLineWriter::write_new(std::ostream& out, int64_t limit) {
   DerivedTracker derived(trace_, after_.snapshot());
-  for (int64_t index = before_.index() + 1; index < trace_.size() && out; ++index) {
+  const int64_t end = written() + std::min(limit, trace_.size() - written());
+  for (int64_t index = written(); index < end && out; ++index) {
     after_.seek(index);
     const std::vector<RowRef> touched = trace_.touched(index);
     const DerivedTracker::Change change = derived.read(index, before_.snapshot(), touched);

@@ -30,7 +30,7 @@ def run_features(file: str) -> list[Feature]:
     return [
         Feature("Open", (f"open {file}",), "light/1"),
         Feature("Details", ("F3",)),
-        Feature("Go to the end", ("End",)),
+        Feature("Go to the end", ("End",), "The run has ended"),
         Feature("Inspector", ("F4",)),
         Feature("Why", ("F6",)),
         Feature("Log", ("F7",)),

@@ -5,6 +5,7 @@
 
 #include <memory>
 
+#include "gui/model/long_task.h"
 #include "gui/shell/startup/startup.h"
 #include "support/catch.h"
 
@@ -50,8 +51,14 @@ class Headless {
       REQUIRE(frames < kFramesMax);
   }
 
+  bool has_long_task() { return app().models().get<gui::RunningTask>().task != nullptr; }
+  void finish_long_task() {
+    while (has_long_task()) frame();
+  }
+
   void perform(const gui::AnyCommand& command) {
     app().perform(command);
+    finish_long_task();
     settle();
   }
 

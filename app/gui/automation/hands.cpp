@@ -14,7 +14,7 @@
 
 #include "base/utf8.h"
 #include "gui/details/tabs/tabs.h"
-#include "gui/model/large_trace.h"
+#include "gui/model/long_task.h"
 #include "gui/study/exercise/grading.h"
 #include "scenario/schema.h"
 
@@ -36,12 +36,12 @@ void Hands::frame() {
   if (!app_.has_document()) return;
   window_.listen(is_in_real_time() ? kFrameSeconds : 0);
   app_.view().fade_left_ms = 0;  // A script looks at the picture, not at its fading in.
-  do {  // A script's steps must not depend on how fast a file is read.
+  do {  // A script's steps must not depend on how fast a long task is.
     const bool fonts_changed = app_.prepare(*ImGui::GetIO().Fonts);
     window_.begin_frame(app_.fonts(), fonts_changed, kFrameSeconds);
     app_.frame(window_.input(), window_.size(), kFrameSeconds);
     window_.end_frame();
-  } while (app_.models().get<LargeTraceStatus>().is_reading);
+  } while (app_.models().get<RunningTask>().task != nullptr);
   pixels_.width = 0;  // painted and read when somebody asks: drawing costs far more than deciding
   if (!is_due_on_screen()) return;
   window_.paint(background());

@@ -51,8 +51,8 @@ class ExportController final : public Controller {
   void update(double /*seconds*/) override {
     const auto outcome = task_.take_outcome();
     if (!outcome) return;
-    if (outcome->problem) return conclude(problem_text(*outcome->problem));
     if (outcome->stopped) return conclude(i18n::tr(view_.language, "gui.taking_stopped"));
+    if (outcome->problem) return conclude(problem_text(*outcome->problem));
     conclude(saved_message(view_.language, outcome->path), {.is_success = true});
   }
 
@@ -61,10 +61,7 @@ class ExportController final : public Controller {
     source();
   }
 
-  std::optional<double> wake_after() const override {
-    constexpr double kProgressSeconds = 0.1;
-    return task_.is_under_way() ? std::optional(kProgressSeconds) : std::nullopt;
-  }
+  std::optional<double> wake_after() const override { return task_.wake_after(); }
 
  private:
   /// The run, the place in it and the language. A live run's place changes all the time, so it does not count.

@@ -2,9 +2,9 @@
 
 #include <ostream>
 
+#include "gui/model/trace_writing.h"
 #include "platform/output.h"
 #include "trace/formats/shiviz.h"
-#include "trace/json.h"
 
 #if LOCKSTEP_WITH_EXPORT
 #include "export/draw.h"
@@ -15,12 +15,13 @@
 namespace lockstep::gui {
 namespace {
 
-void write_text_format(const ExportJob& job, std::ostream& out) {
+void write_text_format(const ExportJob& job, const Taking::GoOn& go_on, std::ostream& out) {
   switch (job.format) {
     case Take::kMermaidSpan:
     case Take::kMermaid: return write_mermaid(*job.run, job.language, out, job.span);
     case Take::kShiviz: return write_shiviz(*job.run, job.language, out);
-    default: return write_json_lines(*job.run, out);
+    default:
+      if (!TraceWriting(job.run).write(out, go_on)) out.setstate(std::ios::failbit);  // That discards the file.
   }
 }
 
@@ -29,9 +30,9 @@ class TextExporter : public Exporter {
   bool supports(Take format) const override { return !is_picture(format) && !is_animation(format); }
 
   Taking::Work prepare(const ExportJob& job) const override {
-    return [job](const std::string& path, const Taking::GoOn& /*go_on*/) {
-      return scenario::write_file(path, [&](std::ostream& out) { write_text_format(job, out); });
-    };
+    return {[job](const std::string& path, const Taking::GoOn& go_on) {
+      return scenario::write_file(path, [&](std::ostream& out) { write_text_format(job, go_on, out); });
+    }};
   }
 };
 
@@ -54,16 +55,16 @@ class GraphicsExporter final : public TextExporter {
   static Taking::Work prepare_picture(const ExportJob& job) {
     const picture::PangoMeasure measure;
     const scene::Scene image = picture::picture_of(job.exhibits, measure, still_picture_options(job));
-    return [image, theme = job.theme](const std::string& path, const Taking::GoOn& /*go_on*/) {
+    return {[image, theme = job.theme](const std::string& path, const Taking::GoOn& /*go_on*/) {
       return picture::draw(image, scene::palette_of(theme), path);
-    };
+    }};
   }
 
   static Taking::Work prepare_animation(const ExportJob& job) {
-    return [job](const std::string& path, const Taking::GoOn& go_on) {
+    return {[job](const std::string& path, const Taking::GoOn& go_on) {
       return picture::record(job.clips(), {.picture = {.language = job.language}, .theme = job.theme, .go_on = go_on},
                              path);
-    };
+    }};
   }
 };
 #endif

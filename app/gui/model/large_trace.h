@@ -5,17 +5,10 @@
 
 namespace lockstep::gui {
 
+class Workspace;
+
 bool is_large_trace(const std::string& path);
-
-struct LargeTraceStatus {
-  bool is_reading = false;
-};
-
-namespace cmd {
-/// Opens it some frames later. Close cancels that.
-struct OpenLargeTrace {
-  std::string path;
-};
-}  // namespace cmd
+/// Reads it as a LongTask. The open document stays until then, and also if the file is damaged.
+void open_large_trace(Workspace& workspace, const std::string& path);
 
 }  // namespace lockstep::gui

@@ -13,8 +13,9 @@ void Taking::start(std::string path, Work work) {
   stops_ = ended_ = false;
   share_ = 0;
   outcome_ = {.path = std::move(path)};
-  thread_ = std::thread([this, write = std::move(work)] {
-    outcome_.problem = write(outcome_.path, [this](int64_t done, int64_t all) {
+  work_ = std::move(work);
+  thread_ = std::thread([this] {
+    outcome_.problem = work_.write(outcome_.path, [this](int64_t done, int64_t all) {
       share_ = done * 100 / all;
       outcome_.stopped = stops_ && done < all;
       return !outcome_.stopped;
@@ -23,9 +24,15 @@ void Taking::start(std::string path, Work work) {
   });
 }
 
+std::optional<double> Taking::wake_after() const {
+  constexpr double kProgressSeconds = 0.1;
+  return is_under_way() ? std::optional(kProgressSeconds) : std::nullopt;
+}
+
 std::optional<Taking::Outcome> Taking::take_outcome() {
   if (!thread_.joinable() || !ended_) return std::nullopt;
   thread_.join();
+  work_ = {};
   return std::move(outcome_);
 }
 

@@ -10,6 +10,7 @@
 #include <thread>
 
 #include "base/problem.h"
+#include "gui/model/time_slices.h"
 
 namespace lockstep::gui {
 
@@ -34,7 +35,12 @@ class Taking {
  public:
   /// Told how much is done of how much; false: stop, and leave nothing behind.
   using GoOn = std::function<bool(int64_t done, int64_t all)>;
-  using Work = std::function<std::optional<scenario::Problem>(const std::string& path, const GoOn& go_on)>;
+  using Write = std::function<std::optional<scenario::Problem>(const std::string& path, const GoOn& go_on)>;
+  struct Work {
+    Write write;
+    /// Whether it continues where it was stopped. The browser has no thread, and spreads such work over frames.
+    bool resumes = false;
+  };
 
   Taking() = default;
   ~Taking();  ///< stops, and waits for that
@@ -45,7 +51,9 @@ class Taking {
   void start(std::string path, Work work);
   void stop() { stops_ = true; }
   /// Until take_outcome() has told how it ended.
-  bool is_under_way() const { return thread_.joinable(); }
+  bool is_under_way() const { return work_.write != nullptr; }
+  /// Seconds until take_outcome() is due.
+  std::optional<double> wake_after() const;
   /// In hundredths.
   int64_t share() const { return share_; }
 
@@ -58,6 +66,11 @@ class Taking {
   std::optional<Outcome> take_outcome();
 
  private:
+  friend class TimeSlices;
+  bool advance();  // only in the browser
+
+  Work work_;
+  TimeSlices slices_;
   std::thread thread_;
   std::atomic<bool> stops_ = false;
   std::atomic<bool> ended_ = false;

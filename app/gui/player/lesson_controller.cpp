@@ -44,7 +44,7 @@ class LessonController final : public Controller {
  public:
   explicit LessonController(Workspace& workspace) : Controller(workspace) {
     on<cmd::Open>([this](const auto& command) {
-      if (is_large_trace(command.file)) return workspace_.run(cmd::OpenLargeTrace{command.file});
+      if (is_large_trace(command.file)) return open_large_trace(workspace_, command.file);
       if (workspace_.try_open(command.file) && command.step > 0) show_step(command.step);
     });
     on<cmd::GoToStep>([this](const auto& command) { show_step_of(command.variant, command.step); });

@@ -11,6 +11,7 @@
 #include "gui/model/signals.h"
 #include "gui/model/time_range.h"
 #include "gui/player/run_result.h"
+#include "gui/player/run_to_end.h"
 
 namespace lockstep::gui {
 namespace {
@@ -138,14 +139,20 @@ class PlaybackController final : public Controller {
   }
 
   void seek_end() {
-    if (in_sandbox() && result_.seek_idle(document())) {
-      notify("sandbox.idle_notice");
-      return stop_here();
-    }
+    const int64_t known = tape().trace().size() - 1;
     const bool skips_questions = document().segment() && document().has_open_question() && !tape().own_after();
     // A sandbox that plays on would use up all its time.
     const bool grows = !view_.screen.is_free() || tape().scenario().time_max_us <= scenario::Scenario().time_max_us;
-    while (grows && !tape().ended() && tape().grow()) continue;
+    if (!grows) return show_end(known, skips_questions);
+    simulate_to_end(workspace_, [this, known, skips_questions] { show_end(known, skips_questions); });
+  }
+
+  /// `known` was the last event before the run was simulated to its end.
+  void show_end(int64_t known, bool skips_questions) {
+    if (in_sandbox() && result_.seek_idle(document(), known)) {
+      notify("sandbox.idle_notice");
+      return stop_here();
+    }
     tape().follow_latest();
     const std::string reason = trace::words_of(tape().ending(), view_.language);
     // Free play says so beside its picture.

@@ -31,20 +31,25 @@ std::vector<SummaryLine> summary_lines(const trace::Trace& trace, const std::str
 
 }  // namespace
 
-const play::Outlook* RunResult::outlook(Document& document, bool at_any_cost) {
+const play::Outlook* RunResult::outlook(Document& document) {
   if (document.world() != World::kSimulated) return nullptr;
   if (std::exchange(past_, document.past()) != document.past()) outlook_.reset();
-  if (!outlook_ && (at_any_cost || is_quick_to_simulate(document.scenario())))
+  if (!outlook_ && (document.tape().ended() || is_quick_to_simulate(document.scenario())))
     outlook_ = play::outlook_of(*document.tape().run());
   return outlook_ ? &*outlook_ : nullptr;
 }
 
-bool RunResult::seek_idle(Document& document) {
-  const play::Outlook* ahead = outlook(document, /*at_any_cost=*/true);
+bool RunResult::seek_idle(Document& document, int64_t earliest) {
+  const play::Outlook* ahead = outlook(document);
   if (ahead == nullptr) return false;
   revision_.reset();
-  document.tape().seek(std::max(ahead->last_progress, document.trace().size() - 1));
-  return play::is_idle(*document.tape().run(), *ahead);
+  play::Run& run = *document.tape().run();
+  run.seek(std::max(ahead->last_progress, earliest));
+  if (!play::is_idle(run, *ahead)) return false;
+  run.forget_future();
+  document.refresh();
+  past_ = document.past();  // The outlook still holds.
+  return true;
 }
 
 bool RunResult::becomes_idle(Document& document) {

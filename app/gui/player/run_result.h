@@ -19,8 +19,9 @@ struct SummaryLine {
 /// Assign a new one when the document is replaced or a fault is injected.
 class RunResult {
  public:
-  /// Moves to where only heartbeats are left. False if the run has no such point.
-  bool seek_idle(Document& document);
+  /// Moves to where only heartbeats are left, but not before `earliest`, and forgets the rest, so that a fault continues
+  /// from there. False if the run has no such point. Requires that it has been simulated to its end.
+  bool seek_idle(Document& document, int64_t earliest);
   /// True at the event after which only heartbeats are left.
   bool becomes_idle(Document& document);
   void update(Document& document, bool playing, trace::Language language);
@@ -29,8 +30,8 @@ class RunResult {
   const std::vector<SummaryLine>& summary() const { return summary_; }
 
  private:
-  /// Null for a run that is not simulated, and for a large one unless `at_any_cost` is or was set.
-  const play::Outlook* outlook(Document& document, bool at_any_cost = false);
+  /// Null for a run that is not simulated, and for a large one that has never reached its end.
+  const play::Outlook* outlook(Document& document);
   std::string ending_at_position(Document& document, trace::Language language);
 
   std::optional<play::Outlook> outlook_;

@@ -249,7 +249,7 @@ class FileController final : public Controller {
   void open(const std::string& path) {
     if (is_large_trace(path)) {
       close_dialogs();
-      return workspace_.run(cmd::OpenLargeTrace{path});
+      return open_large_trace(workspace_, path);
     }
     if (is_progress_file(path)) return import_progress(path);
     if (is_plan_file(path)) {

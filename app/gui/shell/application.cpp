@@ -10,6 +10,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/free_play.h"
+#include "gui/model/long_task.h"
 #include "gui/model/problem_text.h"
 #include "gui/model/signals.h"
 #include "gui/model/titles.h"
@@ -199,6 +200,8 @@ void App::perform(const AnyCommand& command) {
 
 void App::perform_for_user(const AnyCommand& command) {
   view().notice.clear();
+  if (command.is<cmd::Close>() && models().get<RunningTask>().task != nullptr)
+    return workspace_.run(cmd::CancelLongTask{});
   load_course();
   if (is_answer(command)) guard_.note_answer();
   bool is_held_back = false;

@@ -3,7 +3,7 @@ LOCKSTEP_CONTROLLER(detour_controller)  // sees what Escape is about to close
 LOCKSTEP_CONTROLLER(navigation_controller)
 LOCKSTEP_CONTROLLER(sandbox_controller)  // before the controllers that replace the run
 LOCKSTEP_CONTROLLER(file_controller)
-LOCKSTEP_CONTROLLER(large_trace_controller)
+LOCKSTEP_CONTROLLER(long_task_controller)
 LOCKSTEP_CONTROLLER(recovery_controller)
 LOCKSTEP_CONTROLLER(authoring_controller)
 LOCKSTEP_CONTROLLER(export_controller)

@@ -1,10 +1,11 @@
 #include "gui/model/host_exporter.h"
 
-#include <ostream>
+#include <sstream>
 #include <variant>
 
 #include "export/picture.h"
 #include "gui/backend/web/canvas.h"
+#include "gui/model/trace_writing.h"
 #include "gui/widgets/painter.h"
 #include "platform/output.h"
 
@@ -44,6 +45,18 @@ std::string png_of(const ExportJob& job) {
   return emscripten::val::global("encodePng")(image).as<std::string>();
 }
 
+/// Collects the text in memory, where the browser's files are anyway.
+Taking::Work resumable_trace_work(const ExportJob& job) {
+  const auto writing = std::make_shared<TraceWriting>(job.run);
+  const auto text = std::make_shared<std::stringstream>();
+  const auto write = [writing, text](const std::string& path,
+                                     const Taking::GoOn& go_on) -> std::optional<scenario::Problem> {
+    if (!writing->write(*text, go_on)) return std::nullopt;
+    return scenario::write_file(path, [&](std::ostream& out) { out << text->rdbuf(); });
+  };
+  return {.write = write, .resumes = true};
+}
+
 class BrowserExporter final : public Exporter {
  public:
   bool supports(Take format) const override {
@@ -51,10 +64,11 @@ class BrowserExporter final : public Exporter {
   }
 
   Taking::Work prepare(const ExportJob& job) const override {
+    if (job.format == Take::kTrace) return resumable_trace_work(job);
     if (job.format != Take::kPng) return text_->prepare(job);
-    return [png = png_of(job)](const std::string& path, const Taking::GoOn& /*go_on*/) {
+    return {[png = png_of(job)](const std::string& path, const Taking::GoOn& /*go_on*/) {
       return scenario::write_file(path, [&](std::ostream& out) { out << png; });
-    };
+    }};
   }
 
  private:

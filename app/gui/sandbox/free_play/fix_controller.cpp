@@ -7,10 +7,10 @@
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
+#include "gui/model/time_slices.h"
 #include "gui/player/side_by_side/run_pair.h"
 #include "gui/sandbox/free_play/parting.h"
 #include "gui/sandbox/free_play/replay.h"
-#include "gui/sandbox/free_play/search_slices.h"
 #include "gui/sandbox/free_play/setting_change.h"
 #include "gui/sandbox/free_play/state.h"
 #include "play/fault_script.h"
@@ -216,7 +216,7 @@ class FixController final : public gui::Controller {
   std::unique_ptr<KeptRun> replaced_;  // while a setting is applied
   uint64_t past_ = 0;                  // Document::past() of the run that the results belong to
   bool awaits_judgment_ = false;
-  SearchSlices slices_;
+  gui::TimeSlices slices_;
 };
 
 }  // namespace

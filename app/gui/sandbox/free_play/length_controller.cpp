@@ -9,8 +9,8 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
+#include "gui/model/time_slices.h"
 #include "gui/sandbox/free_play/replay.h"
-#include "gui/sandbox/free_play/search_slices.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/sandbox/shown_run.h"
 #include "scenario/milliseconds.h"
@@ -223,7 +223,7 @@ class LengthController final : public gui::Controller {
   }
 
   State& state_;
-  SearchSlices slices_;
+  gui::TimeSlices slices_;
   std::optional<RunKey> seen_;
 };
 

@@ -58,20 +58,17 @@ class TeachJobsController final : public Controller {
       state_.assignments = assessment::built_in_assignments();
   }
 
-  std::optional<double> wake_after() const override {
-    constexpr double kProgressSeconds = 0.1;
-    return running_ != nullptr ? std::optional(kProgressSeconds) : std::nullopt;
-  }
+  std::optional<double> wake_after() const override { return task_.wake_after(); }
 
  private:
   struct WaitingJob {
     TeachJob* job = nullptr;  ///< in `state_`
     std::string file_name;
-    Taking::Work work;
+    Taking::Write write;
   };
 
-  void enqueue(TeachJob& job, std::string file_name, Taking::Work work) {
-    waiting_.push_back({&job, std::move(file_name), std::move(work)});
+  void enqueue(TeachJob& job, std::string file_name, Taking::Write write) {
+    waiting_.push_back({&job, std::move(file_name), std::move(write)});
     start_next();
   }
 
@@ -81,7 +78,7 @@ class TeachJobsController final : public Controller {
     waiting_.pop_front();
     running_ = next.job;
     const std::string folder = picture::folder_of(picture::Place::kDocuments);
-    task_.start(scenario::free_name(folder + "/" + next.file_name), std::move(next.work));
+    task_.start(scenario::free_name(folder + "/" + next.file_name), {std::move(next.write)});
   }
 
   void finish(TeachJob& job, const Taking::Outcome& outcome) {

@@ -1,12 +1,9 @@
 // A trace that takes the window many frames to read.
-#include "gui/model/large_trace.h"
-
 #include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
 
-#include "gui/model/commands/navigation.h"
 #include "player.h"
 #include "scenario/reading.h"
 #include "trace/json.h"
@@ -46,26 +43,23 @@ TEST_CASE("a large trace shows its progress, and can be canceled or fail without
     CHECK(notice.starts_with("Opening large-"));
     CHECK(player.app().document().file() == before);
   };
-  const auto finish = [&] {
-    while (player.app().models().get<gui::LargeTraceStatus>().is_reading) player.frame();
-  };
   SECTION("whole") {
     begin();
-    finish();
+    player.finish_long_task();
     CHECK(player.app().document().trace().size() == file.events);
     CHECK(player.app().view().recent.front() == file.path);
     CHECK(notice.empty());
   }
   SECTION("canceled") {
     begin();
-    player.perform(gui::cmd::Close{});
-    finish();
+    player.press("escape");
+    player.finish_long_task();
     CHECK(player.app().document().file() == before);
   }
   SECTION("damaged") {
     std::ofstream(file.path, std::ios::app) << "{}\n";
     begin();
-    finish();
+    player.finish_long_task();
     CHECK(notice.contains(".jsonl:" + std::to_string(file.events + 2)));
     CHECK(player.app().document().file() == before);
   }
