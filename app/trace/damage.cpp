@@ -18,7 +18,7 @@ class KeptJudge {
     const std::scoped_lock lock(mutex);
     if (!run.judge_.kept) run.judge_.kept = std::make_shared<KeptJudge>(run);
     KeptJudge& kept = *run.judge_.kept;
-    for (; kept.events_ <= std::min(last, run.size() - 1); ++kept.events_) kept.judge_.read(kept.events_);
+    for (; kept.events_ <= std::min(last, run.size() - 1); ++kept.events_) kept.judge_.read_data_only(kept.events_);
 
     const std::vector<Harm>& harms = kept.judge_.harms();
     auto harm = std::partition_point(harms.begin(), harms.end(), [&](const Harm& one) { return one.event < first; });

@@ -22,7 +22,7 @@ struct RunningTask {
 };
 
 namespace cmd {
-/// Cancels the running task, as opening another document does.
+/// Replaces the running task. Opening another document cancels it too.
 struct StartLongTask {
   std::shared_ptr<LongTask> task;
 };

@@ -91,6 +91,12 @@ void Judge::read(int64_t index) {
   checks.harms.add({.kind = HarmKind::kGraded, .clients = {ending.peer}, .other = ending.error}, index);
 }
 
+void Judge::read_data_only(int64_t index) {
+  checks_->summarizer.read_event(index);
+  checks_->last_read = index;
+  checks_->data.read(index);
+}
+
 void Judge::wait_until(TimeUs now_us) {
   Checks& checks = *checks_;
   if (checks.last_read != kNoEvent && checks.is_look_due(now_us))

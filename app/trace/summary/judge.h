@@ -30,6 +30,8 @@ class Judge {
 
   /// Call for each event in order.
   void read(int64_t index);
+  /// A quicker replacement for every call of read(). Only what it finds about the data is then complete.
+  void read_data_only(int64_t index);
   /// Time has passed since the last event, as in a live run whose server is down. Findings are dated at that event.
   void wait_until(TimeUs now_us);
   /// The run has ended, so a blockage that no timeout can end need not last any longer to count.
