@@ -35,6 +35,22 @@ jobs:
           restore-keys: ci-
       - run: .ci/run
 
+  browser:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    permissions:
+      contents: read
+    container: *debian
+    steps:
+      - *install_git
+      - *checkout
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: browser-${{ github.sha }}
+          restore-keys: browser-
+      - run: .ci/browser
+
   # The README's two commands as most users run them: on Ubuntu, without a container, and with sudo.
   ubuntu:
     runs-on: ubuntu-24.04
@@ -87,7 +103,7 @@ jobs:
 
   package:
     if: github.ref_type == 'tag' && startsWith(github.ref_name, 'v')
-    needs: [test, windows]
+    needs: [test, browser, windows]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     permissions:

@@ -20,7 +20,9 @@ void hold_for(TimeUs time_us, uint64_t seed) {
 
 }  // namespace
 
-TEST_CASE("on real servers, what must hold holds in one storm, with fencing and without", "[live]") { hold_for(0, 1); }
+TEST_CASE("on real servers, what must hold holds in one storm, with fencing and without", "[live][slow]") {
+  hold_for(0, 1);
+}
 
 TEST_CASE("on real servers, what must hold holds for a minute of storms", "[live][slow]") {
   hold_for(40 * kSecond, sampling::sample<uint64_t>({2, 101, 103, 105, 107, 109}, 1).front());

@@ -20,7 +20,7 @@ TEST_CASE("in the simulator, what must hold holds in every storm") {
   }
 }
 
-TEST_CASE("what makes the lock faster holds in every storm, too") {
+TEST_CASE("what makes the lock faster holds in every storm, too", "[slow]") {
   for (uint64_t seed = 201; seed <= 600; ++seed) {
     CAPTURE(seed);
     scenario::Scenario scenario = storm({.seed = seed});
@@ -33,7 +33,7 @@ TEST_CASE("what makes the lock faster holds in every storm, too") {
   }
 }
 
-TEST_CASE("without the register's check every storm has a stale write accepted, and accepted tokens fall") {
+TEST_CASE("without the register's check every storm has a stale write accepted, and accepted tokens fall", "[slow]") {
   for (uint64_t seed = 1; seed <= 200; ++seed) {
     CAPTURE(seed);
     const trace::Trace trace = play::play_to_end(storm({.seed = seed, .rule = RegisterRule::kNone}));

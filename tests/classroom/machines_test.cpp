@@ -55,7 +55,7 @@ class Machine {
 
 }  // namespace
 
-TEST_CASE("whose cable is pulled loses the lock, and learns it once it is back", "[live]") {
+TEST_CASE("whose cable is pulled loses the lock, and learns it once it is back", "[live][slow]") {
   Machine machine;
   if (!machine.made()) SKIP_TEST("network namespaces need root and iproute2");
   const live_tests::Scratch scratch;

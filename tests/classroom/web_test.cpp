@@ -33,7 +33,7 @@ std::unique_ptr<live::ClassRun> class_of(const std::string& scenario, const live
 
 }  // namespace
 
-TEST_CASE("thirty visitors of the page queue for one lock, and each has his turn", "[live]") {
+TEST_CASE("thirty visitors of the page queue for one lock, and each has his turn", "[live][slow]") {
   if (!Browser::is_installed()) SKIP_TEST("needs chromium-driver");
   const live_tests::Scratch scratch;
   const auto room = class_of(kShort, scratch);

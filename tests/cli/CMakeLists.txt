@@ -12,7 +12,10 @@ if(NOT LOCKSTEP_SANITIZED)
     lockstep_python_test("cli/progress lines" progress_line_test.py)
     lockstep_python_test("cli/slides and printed notes" slides_test.py)
     lockstep_python_test("cli/handouts of the whole course" handout_test.py WholeCourse)
-    set_tests_properties("cli/handouts of the whole course" "cli/lessons in one language, in the window"
+    lockstep_python_test("cli/one handout" handout_test.py Handouts -k options_are_numbered -k bad_usage)
+    lockstep_python_test("cli/one set of slides" slides_test.py -k has_a_page_in_its_order -k bad_input)
+    set_tests_properties("cli/handouts" "cli/handouts of the whole course" "cli/slides and printed notes"
+                         "cli/lessons in one language, in the window"
                          PROPERTIES LABELS slow)
   endif()
   lockstep_python_test("cli/assignments and lecture plans" teaching_test.py)

@@ -111,11 +111,11 @@ TEST_CASE("the simulator produces a real run of L41", "[live]") {
 TEST_CASE("the simulator produces a real run of L42", "[live]") {
   check_agreement("L42-fencing-demo", {"--tick", "200"});
 }
-TEST_CASE("the simulator produces real runs on three servers", "[live]") {
+TEST_CASE("the simulator produces real runs on three servers", "[live][slow]") {
   check_agreement("L18-gc-pause", {"--servers", "3", "--tick", "100"});
   check_agreement("../tests/measured/overlap", {"--tick", "100"});
 }
-TEST_CASE("the simulator produces a real run in which a leader without a quorum ends a session", "[live]") {
+TEST_CASE("the simulator produces a real run in which a leader without a quorum ends a session", "[live][slow]") {
   check_agreement("../tests/measured/halves", {"--tick", "100"});
 }
 // The live checks in live_check_test.cpp compare every lesson's own run. These runs have a short tick, and more servers.

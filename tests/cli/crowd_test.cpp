@@ -13,7 +13,7 @@ const std::string kCrowd =
 
 }  // namespace
 
-TEST_CASE("ten thousand clients are played") {
+TEST_CASE("ten thousand clients are played", "[slow]") {
   const Scratch scratch;
   Start start;
   start.arguments = {"play", scratch.file("crowd.json", kCrowd), "--lang", "en", "--out", scratch.path("crowd.txt")};

@@ -106,7 +106,7 @@ TEST_CASE("live check: SQLite rejects the stale write of L18 and accepts it with
   }
 }
 
-TEST_CASE("live check: a lost wake-up leaves a waiter stuck and the correct recipe never does", "[live]") {
+TEST_CASE("live check: a lost wake-up leaves a waiter stuck and the correct recipe never does", "[live][slow]") {
   const Scratch scratch;
   const auto value = lesson_with_live_variant("L11-lost-wake-up", "notify");
   const Outcome outcome = check_live({scratch.file("L11.json", value.dump()), "--jobs", "2"});

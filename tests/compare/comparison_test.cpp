@@ -141,7 +141,7 @@ TEST_CASE("a lost connection is found again") {
   }
 }
 
-TEST_CASE("what a leader proposed without a quorum, and the next one has committed, is found again") {
+TEST_CASE("what a leader proposed without a quorum, and the next one has committed, is found again", "[slow]") {
   for (uint64_t seed = 1; seed <= 12; ++seed) {
     CAPTURE(seed);
     const trace::Trace recorded = play::play_to_end(halves(seed));
@@ -162,7 +162,7 @@ TEST_CASE("what a leader proposed without a quorum, and the next one has committ
   }
 }
 
-TEST_CASE("runs in which an ensemble was cut apart are found again, but for a few races") {
+TEST_CASE("runs in which an ensemble was cut apart are found again, but for a few races", "[slow]") {
   std::string parted;
   for (const char* group : {"zk3,zk4,B,C", "zk3,zk4,A", "zk4,D"}) {
     for (uint64_t seed = 1; seed <= 12; ++seed) {

@@ -8,7 +8,7 @@
 using namespace lockstep;
 using namespace lockstep::conformance;
 
-TEST_CASE("the simulated ensemble tells what a real one of three servers tells") {
+TEST_CASE("the simulated ensemble tells what a real one of three servers tells", "[slow]") {
   const uint64_t seed = 7;
   INFO("seed " << seed << "; again: tests/conformance/run --servers 3 --seed " << seed);
   const Verdict verdict = hold({.seed = seed, .steps = 3'000, .servers = 3});

@@ -100,7 +100,7 @@ bool holds_apart(Test test) {
 
 }  // namespace
 
-TEST_CASE("killed a thousand times while it writes, it has lost nothing that it had written") {
+TEST_CASE("killed a thousand times while it writes, it has lost nothing that it had written", "[slow]") {
   const DataFolder folder;
   const uint64_t seed = std::random_device()();
   INFO("seed " << seed);

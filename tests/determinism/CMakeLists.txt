@@ -54,15 +54,28 @@ add_custom_command(
 add_custom_target(play_all_clang ALL DEPENDS ${binary})
 lockstep_same_runs("clang and libc++" $<TARGET_FILE:play_all> ${binary})
 
-# The rest of the core must compile with them too.
-set(rest ${CMAKE_CURRENT_BINARY_DIR}/rest.cpp)
-lockstep_single_unit(${rest} app/compare app/course app/scene)
-add_custom_command(
-  OUTPUT ${rest}.checked
-  COMMAND ${clang} -fsyntax-only -MD -MF ${rest}.d -MT ${rest}.checked ${rest}
-  COMMAND ${CMAKE_COMMAND} -E touch ${rest}.checked
-  DEPENDS ${rest}
-  DEPFILE ${rest}.d
-  COMMENT "Checking that the rest of the core compiles with clang and libc++"
-  VERBATIM)
-add_custom_target(portable_core ALL DEPENDS ${rest}.checked)
+# lockstep_portable(NAME FOLDERS FOLDER... [FLAGS FLAG...]): the target portable_NAME, which checks that these folders
+# compile with them too. That takes a fraction of the time of a browser build.
+function(lockstep_portable name)
+  cmake_parse_arguments(checked "" "" "FOLDERS;FLAGS" ${ARGN})
+  set(unit ${CMAKE_CURRENT_BINARY_DIR}/portable_${name}.cpp)
+  lockstep_single_unit(${unit} ${checked_FOLDERS})
+  add_custom_command(
+    OUTPUT ${unit}.checked
+    COMMAND ${clang} ${checked_FLAGS} -fsyntax-only -MD -MF ${unit}.d -MT ${unit}.checked ${unit}
+    COMMAND ${CMAKE_COMMAND} -E touch ${unit}.checked
+    DEPENDS ${unit}
+    DEPFILE ${unit}.d
+    COMMENT "Checking that the ${name} compiles with clang and libc++"
+    COMMAND_EXPAND_LISTS VERBATIM)
+  add_custom_target(portable_${name} ALL DEPENDS ${unit}.checked)
+endfunction()
+
+lockstep_portable(core FOLDERS app/compare app/course app/scene app/storyboard)
+
+set(window_folders details interview model player sandbox shell study teaching widgets)
+list(TRANSFORM window_folders PREPEND app/gui/)
+lockstep_portable(window FOLDERS ${window_folders}
+  FLAGS -DLOCKSTEP_WITH_CLASSROOM=0 -DLOCKSTEP_WITH_EXPORT=0 -DLOCKSTEP_WITH_LIVE=0 -DGLFW_INCLUDE_NONE
+        $<LIST:TRANSFORM,$<TARGET_PROPERTY:lockstep_gui,INCLUDE_DIRECTORIES>,PREPEND,-idirafter>)
+add_dependencies(portable_window lockstep_glad)

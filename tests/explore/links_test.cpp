@@ -49,7 +49,7 @@ TEST_CASE("full links find what atomic ones find, in more worlds and no fewer mo
   }
 }
 
-TEST_CASE("with full links, too, what is forgotten of a world makes no difference to what is found") {
+TEST_CASE("with full links, too, what is forgotten of a world makes no difference to what is found", "[slow]") {
   for (const LinkCase& one : kLinkCases) {
     INFO(one.faults << ", " << one.rule << ", " << one.options);
     const scenario::Scenario scenario =

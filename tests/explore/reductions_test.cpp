@@ -30,7 +30,7 @@ struct ReducedSearch {
 
 }  // namespace
 
-TEST_CASE("each recipe has the same findings in fewer states than without any reduction") {
+TEST_CASE("each recipe has the same findings in fewer states than without any reduction", "[slow]") {
   const char* text = GENERATE(
       R"({"clients": [{"ids": {"prefix": "C", "count": 2}, "recipe": "semaphore", "job": {"writes": [1]}}],
           "lock_data": "1", "resource": {"rule": "none"}, "faults": {"pause": 1}})",

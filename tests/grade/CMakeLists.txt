@@ -7,7 +7,7 @@ if(NOT TARGET lockstep_contenders)
   lockstep_skip_suites(grade/programs NEEDS default-jdk-headless libcurator-recipes-java python3-kazoo)
   return()
 endif()
-foreach(part Verdicts CorrectLocks BadPrograms Starters Usage Window)
+foreach(part Verdicts AllVerdicts CorrectLocks BadPrograms Starters Usage Window)
   lockstep_python_test("grade/${part}" grade_test.py ${part})
 endforeach()
 lockstep_python_test(grade/Batch batch_test.py Batch)
@@ -18,7 +18,7 @@ set_tests_properties(grade/AdaptedShapes PROPERTIES LABELS slow)
 foreach(part Adapters AdapterGuesses AdapterWindow)
   lockstep_python_test("grade/${part}" adapter_test.py ${part})
 endforeach()
-foreach(part TaughtBugs Search Attribution ErrorHandling)
+foreach(part TaughtBugs AllTaughtBugs Search Attribution ErrorHandling)
   lockstep_python_test("grade/${part}" search_test.py ${part})
 endforeach()
 lockstep_python_test(grade/Causes causes_test.py)
@@ -30,6 +30,8 @@ foreach(part Calls GivingUp SecondWait Untested SharedFiles OneCause Explanation
 endforeach()
 set_tests_properties(grade/Slips grade/ErrorHandling grade/SharedFiles grade/OneCause grade/JavaObservations
                      grade/AdapterGuesses grade/UnusualLocks grade/Starters grade/Causes grade/Waits grade/OwnExceptions
+                     grade/AllVerdicts grade/AllTaughtBugs grade/Search grade/AdaptedLocks grade/Batch grade/Adapters
+                     grade/Contract grade/Calls grade/GivingUp
                      PROPERTIES LABELS slow)
 foreach(part Command Window PythonStages JavaStages WindowRun)
   lockstep_python_test("grade/exercise/${part}" exercise_test.py ${part})

@@ -148,6 +148,17 @@ class Verdicts(GradeTest):
         ("TimeoutClaims", "long-hold", "fail", "B claimed the lock while A", "acquired"),
     ]
 
+    def test_every_fifth_case_catches_its_bug_and_passes_without_it(self):
+        bugs = self.BUGS[::5]
+        cases = [bug[1] for bug in bugs]
+        correct, *buggy = self.reports([only(*cases) + sample(), *bug_runs(bugs)])
+        self.assertEqual(verdicts(correct), dict.fromkeys(cases, "pass"), correct)
+        self.expect_findings(bugs, buggy)
+
+
+class AllVerdicts(GradeTest):
+    BUGS = Verdicts.BUGS
+
     def test_each_case_catches_its_bug_and_passes_without_it(self):
         correct, *buggy, polling = self.reports([
             sample(), *bug_runs(self.BUGS),

@@ -97,9 +97,16 @@ class MutantTest(GradeTest):
                 self.assertEqual(events_of(case)[-1]["cause"], case["event"])
 
 
-class TaughtBugs(MutantTest):
+class AllTaughtBugs(MutantTest):
     def test_each_one_fails(self):
         self.expect_failures(TAUGHT + MISLEADING)
+
+
+class TaughtBugs(MutantTest):
+    def test_every_sixth_one_fails(self):
+        self.expect_failures(TAUGHT[::6])
+
+    def test_every_mutant_has_a_diagnosis(self):
         self.assertCountEqual(DIAGNOSES, re.findall(r"class (\w+)\(Correct\)", MUTANTS.read_text()))
 
     def test_every_bug_in_the_manual_has_a_mutant_or_is_listed_as_out_of_reach(self):

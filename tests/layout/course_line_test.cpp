@@ -118,7 +118,7 @@ void do_next_entry(ReturningUser& user, const course::PlanEntry& entry) {
   user->press("ctrl+h");
 }
 
-TEST_CASE("a candidate's week follows the plan by Continue, with a restart each day") {
+TEST_CASE("a candidate's week follows the plan by Continue, with a restart each day", "[slow]") {
   ReturningUser user;
   user->click("area/interview");
   user->click("interview/in/7");

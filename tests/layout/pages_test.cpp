@@ -78,7 +78,12 @@ void read_pages(const Sizes& sizes, i18n::Language language) {
   }
 }
 
-TEST_CASE("pages follow the type scale at every size") {
+TEST_CASE("pages follow the type scale on a phone in English and on a laptop in Chinese") {
+  read_pages(kPhone, i18n::Language::kEn);
+  read_pages(kLaptop, i18n::Language::kZh);
+}
+
+TEST_CASE("pages follow the type scale at every size", "[slow]") {
   for (const Sizes& sizes : {kPhone, kSmallLaptop, kLaptop, kFullHd, kUltraHd}) {
     for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) read_pages(sizes, language);
   }

@@ -74,11 +74,15 @@ class Tour {
     report();
   }
 
-  void present() {
+  void present_lessons(int stride) {
     window_.perform(cmd::TogglePresenter{});
     while (app_.view().presenter.shows_controls) window_.frame();
-    std::set<std::string> files = files_in("lessons");
-    files.merge(files_in("reviews"));
+    lessons(stride);
+  }
+
+  void present() {
+    present_lessons(1);
+    std::set<std::string> files = files_in("reviews");
     for (const std::string& chapter : course::checkpoint_chapters()) {
       for (size_t index = 0; index < course::kQuestionsPerCheckpoint && is_selected(chapter); ++index)
         files.insert(course::address_text({chapter, 1, index, false}));
@@ -300,21 +304,23 @@ void learn_at(const std::vector<Sizes>& sizes) {
   for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour(sizes, language).learn();
 }
 
-TEST_CASE("every stop fits a phone with and without the book's bar") { learn_at({kPhone, kPhoneWithBar}); }
 TEST_CASE("every stop fits 1280x720 and 1366x768") { learn_at({kSmallLaptop, kLaptop}); }
-// The larger windows have the most room, so the default suite checks only a few lessons in them.
+TEST_CASE("every stop fits a phone with and without the book's bar", "[slow]") { learn_at({kPhone, kPhoneWithBar}); }
 TEST_CASE("every stop fits 1920x1080", "[slow]") { learn_at({kFullHd}); }
 TEST_CASE("every stop fits 3840x2160", "[slow]") { learn_at({kUltraHd}); }
 
-TEST_CASE("the stops of every tenth lesson fit 1920x1080 and 3840x2160") {
-  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
-    Tour({kFullHd}, language).lessons(10);
-    Tour({kUltraHd}, language).lessons(10);
-  }
+TEST_CASE("every stop fits a slide of 1280x720", "[slow]") {
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour({kSlide}, language).present();
 }
 
-TEST_CASE("every stop fits a slide of 1280x720") {
-  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour({kSlide}, language).present();
+TEST_CASE("the stops of every tenth lesson fit a phone, a slide, 1920x1080 and 3840x2160") {
+  constexpr int kStride = 10;
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
+    Tour({kPhone, kPhoneWithBar}, language).lessons(kStride);
+    Tour({kSlide}, language).present_lessons(kStride);
+    Tour({kFullHd}, language).lessons(kStride);
+    Tour({kUltraHd}, language).lessons(kStride);
+  }
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ void check_leaders(const Meeting& meeting, const Seen& seen) {
 
 }  // namespace
 
-TEST_CASE("our leaders and Curator's: one at a time, in the order of their coming") {
+TEST_CASE("our leaders and Curator's: one at a time, in the order of their coming", "[slow]") {
   const auto [ours, theirs] = GENERATE(std::pair(Library::kOurLatch, Library::kLeaderLatch),
                                        std::pair(Library::kOurLeader, Library::kLeaderSelector));
   const Meeting meeting = of_leaders(ours, theirs);
@@ -38,7 +38,7 @@ TEST_CASE("our leaders and Curator's: one at a time, in the order of their comin
   CHECK(std::is_sorted(seen.queue.numbers.begin(), seen.queue.numbers.end()));
 }
 
-TEST_CASE("a waiting leader whose node is deleted queues again, ours and LeaderLatch alike") {
+TEST_CASE("a waiting leader whose node is deleted queues again, ours and LeaderLatch alike", "[slow]") {
   Meeting meeting = of_leaders(Library::kOurLatch, Library::kLeaderLatch);
   meeting.with_thief = true;
   const Seen seen = play(meeting);

@@ -74,7 +74,7 @@ void await_in(live::LiveRun& run, const std::function<bool(const trace::Snapshot
   }
 }
 
-TEST_CASE("each snippet joins the queue, blocks the clients, is drawn and logged, and leaves", "[live]") {
+TEST_CASE("each snippet joins the queue, blocks the clients, is drawn and logged, and leaves", "[live][slow]") {
   const scenario::Scenario played = shop_to_join();
   REQUIRE(scenario::can_be_joined(played));
   const auto folder = live::Folder::make();

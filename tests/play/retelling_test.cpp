@@ -124,7 +124,7 @@ TEST_CASE("what the explorer has found is told again by a script") {
   }
 }
 
-TEST_CASE("whoever interferes, and whenever: the run is told again by a script") {
+TEST_CASE("whoever interferes, and whenever: the run is told again by a script", "[slow]") {
   std::mt19937_64 bits(7);
   for (const char* file : {"overlap", "herd"}) {
     const scenario::Scenario scenario = kept_scenario("measured", file);

@@ -12,7 +12,7 @@ TEST_CASE("a simulated Redis server answers what a real one answers") {
   CHECK(verdict.agree);
 }
 
-TEST_CASE("a simulated Redis master and its replica keep and lose what real ones do") {
+TEST_CASE("a simulated Redis master and its replica keep and lose what real ones do", "[slow]") {
   const uint64_t seed = 7;
   INFO("seed " << seed << "; again: tests/redis/run --servers 2 --seed " << seed);
   const RedisVerdict verdict = hold_redis({.seed = seed, .steps = 6'000, .servers = 2});

@@ -160,9 +160,10 @@ TEST_CASE("on a real server: a release from another thread") { check_live("relea
 TEST_CASE("on a real server: a restarted client and its old node", "[slow]") { check_live("restart-adopts-old-node"); }
 TEST_CASE("on a real server: retries that run out", "[slow]") { check_live("retries-run-out"); }
 TEST_CASE("on a real server: a standby that leaves", "[slow]") { check_live("standby-leaves-election"); }
-TEST_CASE("on real servers: a plan from a server that is behind") { check_live("helix-1118"); }
-TEST_CASE("on real servers: a partition, and two leaders") { check_live("curator-444"); }
-TEST_CASE("on real servers: no ephemeral outlives its session when a follower was away, or a leader deposed") {
+TEST_CASE("on real servers: a plan from a server that is behind", "[slow]") { check_live("helix-1118"); }
+TEST_CASE("on real servers: a partition, and two leaders", "[slow]") { check_live("curator-444"); }
+TEST_CASE("on real servers: no ephemeral outlives its session when a follower was away, or a leader deposed",
+          "[slow]") {
   check_no_orphan("zookeeper-2355");
   check_no_orphan("zookeeper-4837");
 }

@@ -8,8 +8,10 @@ foreach(script IN LISTS scripts)
   string(REGEX REPLACE "_test[.]py$" "" name ${script})
   lockstep_python_test(returning/${name} ${script})
 endforeach()
-# The default suite runs the path on real servers once, as a drive script.
-set_tests_properties(returning/live_path PROPERTIES LABELS slow)
+set_tests_properties(returning/activities returning/journey returning/lecture returning/live_path returning/projector
+                     PROPERTIES LABELS slow)
+lockstep_python_test("returning/one journey" journey_test.py -k from_a_fresh_profile -k resume_file)
+lockstep_python_test("returning/one lecture" lecture_test.py -k from_the_title_to_the_homework)
 
 # This one uses build-web/lockstep.html.
 lockstep_python_test(web/Returning browser_test.py)

@@ -1,4 +1,4 @@
-# These use build-web/lockstep.html, which `tests/run --all` and `.ci/run` build.
+# These use build-web/lockstep.html, which `tests/run --all` and `.ci/browser` build.
 foreach(part Smoke Course Traces Files BlockedStorage Input Explorer)
   lockstep_python_test(web/${part} page_test.py ${part})
   set_tests_properties(web/${part} PROPERTIES LABELS slow)

@@ -192,7 +192,7 @@ TEST_CASE("by mouse, a paused holder loses a sale in the sandbox until fencing i
 }
 
 #if LOCKSTEP_WITH_LIVE
-TEST_CASE("by mouse, a paused real process loses a sale in the sandbox until fencing is on", "[live]") {
+TEST_CASE("by mouse, a paused real process loses a sale in the sandbox until fencing is on", "[live][slow]") {
   drive(Screen(), "free_play_live.json");
 }
 TEST_CASE("real clients show their process and can be joined, and a fault in a live lesson stays in the picture", "[live]") {

@@ -45,7 +45,7 @@ void roam(uint64_t seed, int steps, int seconds) {
 
 }  // namespace
 
-TEST_CASE("whatever is clicked and typed without any idea, the window goes on") {
+TEST_CASE("whatever is clicked and typed without any idea, the window goes on", "[slow]") {
   roam(1, 500, 250);
 }
 

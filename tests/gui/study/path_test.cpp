@@ -36,7 +36,7 @@ TEST_CASE("Enter and the answer keys lead through the path: a herd, a stale writ
 }
 
 #if LOCKSTEP_WITH_LIVE
-TEST_CASE("the same path runs on real servers", "[live]") { drive_in_turn({"quick_path_live.json"}); }
+TEST_CASE("the same path runs on real servers", "[live][slow]") { drive_in_turn({"quick_path_live.json"}); }
 #endif
 
 TEST_CASE("a route: Play stops at questions, the fix rewinds, and a variant continues from the difference") {

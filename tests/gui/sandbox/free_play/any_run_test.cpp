@@ -91,7 +91,7 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
     CHECK(picture.draws("/ledger/" + std::to_string(now.ledger.size())));
 }
 
-TEST_CASE("every harm of a generated run is drawn and captioned, and no other") {
+TEST_CASE("every harm of a generated run is drawn and captioned, and no other", "[slow]") {
   std::set<HarmKind> seen;
   for (uint64_t seed = 0; seed < 300; ++seed) {
     INFO("seed " << seed);
