@@ -1,8 +1,13 @@
 #include "cli/window.h"
 
+#include <optional>
+
+#include "cli/progress_line.h"
 #include "cli/shared_options.h"
+#include "gui/model/large_trace.h"
 #include "gui/model/remembered.h"
 #include "gui/shell/startup/user_options.h"
+#include "i18n/messages.h"
 #include "platform/interruption.h"
 #include "platform/terminal.h"
 #include "platform/user.h"
@@ -43,6 +48,9 @@ int run_window(gui::GuiOptions options) {
   options.offers_network = true;
   return run_until_interrupted([&](std::function<bool()> interrupted) {
     options.ends = std::move(interrupted);
+    std::optional<ProgressLine> reading;
+    if (gui::is_large_trace(options.file)) reading.emplace(i18n::diagnostic("cli.working.reading", options.file));
+    options.after_reading = [&] { reading.reset(); };
     return gui::window_main(options);
   });
 }

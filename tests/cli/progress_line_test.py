@@ -86,6 +86,14 @@ class ProgressLine(unittest.TestCase):
                 piped = self.program.run(arguments)
                 self.assertEqual(last_state(self.on_terminal(arguments)[1]), (piped.stdout + piped.stderr).split("\n"))
 
+    def test_the_window_reports_a_large_trace_before_it_opens(self):
+        header = (self.program.home / "trace.jsonl").read_text(encoding="utf-8").partition("\n")[0]
+        (self.program.home / "large.jsonl").write_text(header + "\n" + "{}\n" * 2_000_000, encoding="utf-8")
+        code, written = self.on_terminal("open large.jsonl --lang en")
+        self.assertEqual(code, 2, written)
+        self.assertIn("Reading large.jsonl" + LINE_END, written)
+        self.assertRegex(last_state(written)[0], r"^lockstep: large\.jsonl:2")
+
     def test_the_book_shows_its_share(self):
         share = rb"Writing book  \d+%"
         self.assertRegex(self.on_terminal("book --out book", interrupt_at=share)[1].encode(), share)

@@ -84,6 +84,11 @@ class AnyCommand {
   KeyScope scope_ = KeyScope::kStage;
 };
 
+template <class... Kinds>
+bool is_any_of(const AnyCommand& command) {
+  return (command.is<Kinds>() || ...);
+}
+
 using Commands = std::vector<AnyCommand>;
 
 }  // namespace lockstep::gui

@@ -60,6 +60,7 @@ struct GuiOptions {
   std::string site = {};  ///< the address of a hosted lockstep.html, for the link on a lecture's homework slide
   scene::Size font_fits = {};  ///< the window size for which `font_px` was chosen; empty: `size`
   std::function<int32_t()> second_of_day = {};  ///< for the presenter's clock; empty: the local time
+  std::function<void()> after_reading = {};     ///< called once `file` has been read, before any error is printed
 };
 
 /// The font size that suits a window of this size.

@@ -238,7 +238,9 @@ int window_main(const GuiOptions& options) {
   if (const char* seed = std::getenv("LOCKSTEP_WINDOW_SEED")) seeded.seed = std::strtoull(seed, nullptr, 10);
   startup::Startup session(std::move(seeded));
   App& app = session.app();
-  if (const auto problems = session.open(); !problems.empty()) return complain(problems);
+  const auto problems = session.open();
+  if (options.after_reading) options.after_reading();
+  if (!problems.empty()) return complain(problems);
   const bool only_reports = ScreenReporter::file() != nullptr && painting_is_optional();
   auto window = Window::open({.title = app.title(),
                               .size = options.size,

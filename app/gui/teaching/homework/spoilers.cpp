@@ -21,11 +21,6 @@
 namespace lockstep::gui {
 namespace {
 
-template <class... Kinds>
-bool is_any_of(const AnyCommand& command) {
-  return (command.is<Kinds>() || ...);
-}
-
 /// The explorer's findings solve a challenge, and the charts may cover the whole run.
 bool analyzes_run(const AnyCommand& command) {
   if (!command.is<cmd::ShowTab>()) return is_any_of<cmd::ToggleExploration, cmd::ShowCounterexample>(command);

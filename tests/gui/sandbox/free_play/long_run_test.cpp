@@ -60,6 +60,24 @@ TEST_CASE("going to the end of a long run shows its progress, and the user can i
   }
 }
 
+TEST_CASE("a change to a long run draws a notice first") {
+  Player player;
+  open_in_details(player, source_of_rounds(5, 400));
+  player.perform(gui::cmd::ToEnd{});
+  const gui::Tape& tape = player.app().document().tape();
+  player.perform(gui::cmd::Seek{tape.position() - 1000});
+  gui::KeyPress crash;
+  REQUIRE(gui::key_named("k", crash));
+  player.input().key(crash, true);
+  player.input().key(crash, false);
+  player.frame();
+  CHECK(player.sees("Updating this long run"));
+  CHECK_FALSE(tape.can_undo());
+  player.frame();
+  CHECK(tape.can_undo());
+  CHECK_FALSE(player.sees("Updating this long run"));
+}
+
 TEST_CASE("a fault at the idle end of a long run continues it without a branch") {
   nlohmann::json source = source_of_rounds(5, 1);
   source["clients"][0]["job"]["until_told"] = true;
