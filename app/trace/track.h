@@ -49,8 +49,10 @@ class Track {
   bool has_changed_by(int64_t event) const { return after(event) != changes_.begin(); }
 
   /// The stretches in the period that have something to show, cut to it. If the period has more than `most` changes,
-  /// it is divided into that many parts, and only one stretch begins in each.
-  std::vector<Stretch<State>> within(const Interval& period, size_t most) const {
+  /// it is divided into that many parts, and only one stretch begins in each. That is often the longest kind, so a part
+  /// also keeps one stretch that `matters`.
+  std::vector<Stretch<State>> within(const Interval& period, size_t most,
+                                     bool (*matters)(const State&) = nullptr) const {
     const auto first_from = [](Position begin, Position end, TimeUs time_us) {
       return std::partition_point(begin, end, [&](const Change& one) { return one.time_us < time_us; });
     };
@@ -72,7 +74,9 @@ class Track {
       stretches.push_back({change->state, from_us, is_open ? period.to_us : next->time_us, change->event,
                            !is_open && change->time_us >= period.from_us, is_open});
       // What lasts into the next part is kept too, since it may be long.
-      change = is_crowded ? std::max(next, std::prev(first_from(next, end, from_us + part_us))) : next;
+      const auto last = is_crowded ? std::max(next, std::prev(first_from(next, end, from_us + part_us))) : next;
+      const auto is_wanted = [&](const Change& one) { return matters(one.state); };
+      change = matters == nullptr || is_wanted(*change) ? last : std::find_if(next, last, is_wanted);
     }
     return stretches;
   }

@@ -166,6 +166,29 @@ TEST_CASE("timeline: with a thousand clients, it stays small and has a lane for 
   CHECK(count_shapes(picture) < 1000);
 }
 
+TEST_CASE("timeline: a client that holds the lock hundreds of times has holds all along its lane") {
+  constexpr int kParts = 40;
+  const Zoomed busy(R"({"time_max_ms": 3600000, "clients": [{"ids": {"prefix": "C", "count": 5},
+      "options": {"rounds": 600}, "job": {"work_ms": 200, "changes": [1]}}]})");
+  const views::Picture picture = busy.picture();
+  const TimeScale scale = picture.time_scale.value_or(TimeScale());
+  const scene::Scene drawn = views::flatten(picture);
+  for (const char* id : {"lane/C1", "lane/C2", "lane/C3", "lane/C4", "lane/C5"}) {
+    const float y = picture.find(id)->rect.center().y;
+    for (int part = 0; part < kParts; ++part) {
+      const float left = scale.x_of(busy.zoom.to_us * part / kParts);
+      const float right = scale.x_of(busy.zoom.to_us * (part + 1) / kParts);
+      const auto is_hold = [&](const scene::Shape& shape) {
+        const auto* box = std::get_if<scene::Box>(&shape);
+        return box != nullptr && box->fill.role == scene::Role::kIdentity && box->rect.x >= left &&
+               box->rect.x < right && box->rect.y < y && y < box->rect.bottom();
+      };
+      INFO(id << ", part " << part);
+      REQUIRE(std::any_of(drawn.shapes.begin(), drawn.shapes.end(), is_hold));
+    }
+  }
+}
+
 TEST_CASE("timeline: at any size, its text stays inside and the playhead crosses no label") {
   Zoomed pause(kPause);
   const toys::PlainMeasure measure;

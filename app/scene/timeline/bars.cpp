@@ -109,7 +109,8 @@ class ChartFiller {
     using Kind = trace::Thought::Kind;
     const scene::Ink hue = sheet_.hue(client.id);
     const bool names_waits = chart_.form == Form::kFull && sheet_.shown.has("/clients/" + client.id + "/waits_for");
-    for (const auto& stretch : stretches(client.thoughts)) {
+    const auto holds = [](const trace::Thought& thought) { return thought.kind == Kind::kHolds; };
+    for (const auto& stretch : client.thoughts.within(chart_.period, kBarsMax, holds)) {
       switch (stretch.state.kind) {
         case Kind::kHolds: lane.bars.push_back(hold_bar(client, stretch, hue)); break;
         case Kind::kHoldsSome: lane.bars.push_back(partial_hold_bar(client.id, stretch, hue)); break;
