@@ -21,7 +21,7 @@ std::string span_text(TimeUs span_us, trace::Language language) {
   if (span_us < kSecond) {
     return i18n::tr(language, "scene.milliseconds", std::to_string(span_us / kMillisecond));
   }
-  return i18n::tr(language, "scene.seconds", with_one_decimal(span_us, kSecond));
+  return i18n::tr(language, "picture.seconds", with_one_decimal(span_us, kSecond));
 }
 
 }  // namespace lockstep::scene

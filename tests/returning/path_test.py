@@ -181,6 +181,13 @@ class Simulated(QuickPath):
         user.click("comparison/before")
         self.assertFalse(user.see("comparison/left").shows("comparison/right"))
 
+    def test_a_phone_shows_no_bare_number_for_a_lesson_of_the_path(self):
+        user = self.user
+        user.launch("--lang en --size 390x664")
+        user.press("Enter")
+        user.see("lesson/next")
+        self.assertNotIn("1", user.settle().texts)
+
     def test_one_click_returns_from_the_whole_stage_even_after_a_fault(self):
         user = self.user
         user.launch("open L18 --lang en")

@@ -65,6 +65,8 @@ TEST_CASE("words have their values put in, and spans have the digits that matter
   CHECK(span_text(1499 * kMillisecond, trace::Language::kEn) == "1.5 s");
   CHECK(span_text(250 * kMillisecond, trace::Language::kEn) == "250 ms");
   CHECK(span_text(4040, trace::Language::kEn) == "4.0 ms");
+  CHECK(span_text(7200 * kMillisecond, trace::Language::kZh) == "7.2 秒");
+  CHECK(span_text(250 * kMillisecond, trace::Language::kZh) == "250 毫秒");
   CHECK(span_text(-5, trace::Language::kEn) == "0 ms");
 }
 

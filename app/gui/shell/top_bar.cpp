@@ -141,7 +141,8 @@ void add_stop(const Frame& frame, Bar& bar, const stop::Content& content) {
     if (frame.view.narrow) break;
   }
   if (!frame.view.narrow && content.title == frame.word("sandbox.title")) return;  // Its tab says that.
-  bar.say(content.label, kStrongText);
+  // A phone has no room for the title, and without it a position on the path would look like a page number.
+  if (!(frame.view.narrow && is_lesson && follows_quick_path(frame))) bar.say(content.label, kStrongText);
   if (!frame.view.narrow) bar.say(content.title, kStrongText, "top/title");
 }
 
