@@ -8,6 +8,7 @@
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/homework.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/free_play.h"
 #include "gui/model/long_task.h"
