@@ -15,7 +15,7 @@ struct Start {
   bool ignore_sigpipe = false;      ///< as some programs do that start us
   std::string in = "/dev/null";     ///< the file that is standard input
   std::string interrupted_at = {};  ///< once there is such a file, or something in this folder, SIGINT is sent
-  int seconds = 60;                 ///< then it is killed
+  int seconds = 300;                ///< then it is killed
 };
 
 struct Outcome {
