@@ -114,7 +114,13 @@ scene::Role Mark::role() const {
 }
 
 void RunLog::extend(bool has_ended) {
-  for (; events_ < run_.size(); ++events_) {
+  read_until(run_.size());
+  if (has_ended) judge_.finish();
+  add_findings();
+}
+
+void RunLog::read_until(int64_t end) {
+  for (; events_ < std::min(end, run_.size()); ++events_) {
     judge_.read(events_);
     if (const auto kind = mark_kind_of(run_, events_); kind && !is_reported_by_judge()) add({events_, *kind});
     const std::optional<Mark> mark = queue_marks_.read(run_, events_);
@@ -122,8 +128,6 @@ void RunLog::extend(bool has_ended) {
     add_quorum_change();
     add_findings();
   }
-  if (has_ended) judge_.finish();
-  add_findings();
 }
 
 void RunLog::add_quorum_change() {

@@ -5,6 +5,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "storyboard/overview.h"
@@ -86,8 +87,15 @@ class RunLog {
   /// `run` must outlive it. It may grow unless it `has_ended`.
   explicit RunLog(const trace::Trace& run, bool has_ended = true) : run_(run), judge_(run) { extend(has_ended); }
 
+  /// A log that has read no event yet.
+  static RunLog unread(const trace::Trace& run) { return {run, trace::Judge(run)}; }
+
   /// Reads the new events.
   void extend(bool has_ended);
+  /// Reads those before this one.
+  void read_until(int64_t end);
+  /// How many it has read.
+  int64_t events() const { return events_; }
   /// See trace::Judge::wait_until().
   void wait_until(TimeUs now_us);
 
@@ -102,6 +110,8 @@ class RunLog {
   std::vector<int64_t> stops() const;
 
  private:
+  RunLog(const trace::Trace& run, trace::Judge judge) : run_(run), judge_(std::move(judge)) {}
+
   void add(Mark mark);
   void add_quorum_change();
   bool is_reported_by_judge() const;

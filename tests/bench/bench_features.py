@@ -47,9 +47,9 @@ def run_features(file: str) -> list[Feature]:
 
 
 SANDBOX = [
-    Feature("Crash a client", ("End", "shift+ArrowLeft", "Tab", "k")),
-    Feature("Undo", ("ctrl+z",)),
-    Feature("Switch fencing", ("f",)),
+    Feature("Crash a client", ("End", "shift+ArrowLeft", "Tab", "k"), "light/1"),
+    Feature("Undo", ("ctrl+z",), "light/1"),
+    Feature("Switch fencing", ("f",), "light/1"),
 ]
 LECTURE = [
     Feature("Open in the editor", ("click area/teach", "choose teach/open plan.json"), "editor/part/1"),

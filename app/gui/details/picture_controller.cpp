@@ -12,6 +12,8 @@
 #include "gui/model/controller.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/model/signals.h"
+#include "gui/player/long_run.h"
+#include "gui/player/shown_log.h"
 #include "scene/views/layout.h"
 #include "storyboard/lights.h"
 #include "storyboard/stills.h"
@@ -47,8 +49,7 @@ class PictureController final : public Controller {
   };
 
   void follow() {
-    if (!is_shown()) return forget();
-    document().refresh();
+    if (!is_shown() || !prepare_log(workspace_)) return forget();
     follow_log();
     const Subject subject = {view_.language, view_.chosen, hidden_parts(document(), view_), withheld(),
                              log_->harms().size()};
@@ -81,12 +82,11 @@ class PictureController final : public Controller {
   }
 
   void follow_log() {
-    const bool has_same_past = std::exchange(past_, document().past()) == document().past();
-    if (!has_same_past || log_ == nullptr || &log_->run() != &tape().trace()) {
+    const auto& shown = workspace_.models.get<ShownLog>().read_all(document());
+    if (log_ != shown) {
       forget();
-      log_ = std::make_unique<storyboard::RunLog>(tape().trace(), false);
+      log_ = shown;
     }
-    log_->extend(tape().ended());
     if (tape().runs_by_itself() && tape().position() + 1 == tape().trace().size())
       log_->wait_until(view_.playback.now_us);
   }
@@ -133,8 +133,7 @@ class PictureController final : public Controller {
   }
 
   PicturedRun pictured_;
-  std::unique_ptr<storyboard::RunLog> log_;  // nullptr while there is no picture
-  uint64_t past_ = 0;                        // Document::past() for `log_`
+  std::shared_ptr<storyboard::RunLog> log_;  // nullptr while there is no picture
   std::shared_ptr<views::RunningLayout> layout_ = std::make_shared<views::RunningLayout>();
   std::optional<Subject> subject_;
   int64_t position_ = trace::kNoEvent;

@@ -15,6 +15,7 @@
 #include "gui/model/lesson_controls.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/light_view.h"
+#include "gui/player/shown_log.h"
 #include "gui/player/stop/stop_view.h"
 #include "gui/player/turns/picture_view.h"
 #include "gui/player/turns/turn_state.h"
@@ -127,6 +128,7 @@ void draw_detailed_picture(const Frame& frame, scene::Rect rect) {
     draw_lights_row(frame, {rect.x + margin, rect.y, rect.w - 2 * margin, high});
     rect = {rect.x, rect.y + high, rect.w, rect.h - high};
   }
+  if (frame.model<ShownLog>().is_behind()) return;
   const float least_px = frame.model<stop::StopView*>()->scale().least;
   const views::Look look = {&ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language, false, least_px};
   const turns::Display& display = frame.model<PicturedRun>().display;

@@ -6,6 +6,7 @@
 #include "gui/details/pictured_run.h"
 #include "gui/player/places.h"
 #include "gui/player/route/route_comparison.h"
+#include "gui/player/shown_log.h"
 #include "gui/player/side_by_side/run_pair.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/sandbox/free_play/state.h"
@@ -63,6 +64,7 @@ std::vector<picture::Exhibit> shown_pictures(const Workspace& workspace) {
   const View& view = workspace.view;
   if (const RunPair* pair = workspace.models.get<PairState>().pair.get()) return paired_pictures(*pair, view.language);
   if (const auto& sides = workspace.models.get<RouteState>().comparison) return compared_pictures(workspace, *sides);
+  if (workspace.models.get<ShownLog>().is_behind()) return {};
   switch (view.screen.picture) {
     case screen::Picture::kListing: return {};
     case screen::Picture::kDirected:

@@ -8,6 +8,7 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/panel.h"
 #include "gui/model/time_range.h"
+#include "gui/player/shown_log.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/scene_view.h"
@@ -29,6 +30,7 @@ using TimelineKey = std::invoke_result_t<decltype(timeline_key), Frame, timeline
 class TimelinePanel {
  public:
   void draw(const Frame& frame, scene::Rect whole) {
+    if (frame.model<ShownLog>().is_behind()) return;
     const TimelineTools& tools = frame.view.tools;
     const float above = tools.open ? std::min(tools_height(frame.ui, whole.w), whole.h / 2) : 0;
     const scene::Rect rect = {whole.x, whole.y + above, whole.w, whole.h - above};

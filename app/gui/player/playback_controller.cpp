@@ -10,8 +10,9 @@
 #include "gui/model/free_play.h"
 #include "gui/model/signals.h"
 #include "gui/model/time_range.h"
+#include "gui/player/long_run.h"
 #include "gui/player/run_result.h"
-#include "gui/player/run_to_end.h"
+#include "gui/player/shown_log.h"
 
 namespace lockstep::gui {
 namespace {
@@ -70,6 +71,7 @@ class PlaybackController final : public Controller {
 
   void update(double seconds) override {
     if (!view_.playback.playing || view_.playback.directed || view_.screen.is_free()) return;
+    if (workspace_.models.get<ShownLog>().is_behind()) return;  // Nothing would be seen of it.
     view_.playback.advance(tape(), Playback::counted_seconds(seconds), [this] {
       if (in_sandbox()) return pauses_for_fault();
       course::Session* session = document().session();

@@ -105,7 +105,6 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   load_shown_course();
   // Time passes first, so that what a key starts does not count the idle time before it.
   for (const auto& controller : controllers_) controller->update(seconds);
-  for (const AnyCommand& command : replay_notice_.take_due()) perform_now_for_user(command);
   const std::vector<KeyPress> allowed = guard_presses(input, seconds);
   std::vector<KeyPress> presses = allowed;
   view().typing = ImGui::GetIO().WantTextInput;
@@ -134,7 +133,6 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   document().refresh();
   for (const auto& controller : controllers_) controller->before_draw();
   workspace_.run(cmd::ChooseScreen{});
-  replay_notice_.before_draw();
   for (const AnyCommand& command : compositor_.draw(input, bindings(), seconds, scrolls, &allowed))
     perform_for_user(command);
   document().refresh();
@@ -157,7 +155,6 @@ std::string App::screen_key() const {
 }
 
 bool App::moving() const {
-  if (replay_notice_.is_waiting()) return true;
   return has_document() &&
          std::any_of(controllers_.begin(), controllers_.end(), [](const auto& one) { return one->busy(); });
 }
@@ -203,10 +200,6 @@ void App::perform(const AnyCommand& command) {
 }
 
 void App::perform_for_user(const AnyCommand& command) {
-  if (!replay_notice_.delays(command)) perform_now_for_user(command);
-}
-
-void App::perform_now_for_user(const AnyCommand& command) {
   view().notice.clear();
   if (command.is<cmd::Close>() && models().get<RunningTask>().task != nullptr)
     return workspace_.run(cmd::CancelLongTask{});

@@ -11,7 +11,6 @@
 #include "gui/model/gui.h"
 #include "gui/shell/compositor.h"
 #include "gui/shell/press_guard.h"
-#include "gui/shell/replay_notice.h"
 #include "gui/shell/startup/course_loader.h"
 
 namespace lockstep::gui {
@@ -86,7 +85,6 @@ class App {
   void load_shown_course();
   void after_loading();
   void perform_for_user(const AnyCommand& command);
-  void perform_now_for_user(const AnyCommand& command);
   std::vector<KeyPress> guard_presses(const Input& input, double seconds);
   /// See PressGuard::note_screen().
   std::string screen_key() const;
@@ -101,7 +99,6 @@ class App {
   std::vector<BindingGroup> sandbox_keys_ = sandbox_groups();
   std::vector<BindingGroup> presenter_keys_ = presenter_groups();
   PressGuard guard_;
-  ReplayNotice replay_notice_{workspace_};
 };
 
 }  // namespace lockstep::gui

@@ -1,4 +1,5 @@
 // The controllers, in the order in which their hooks are called. Each is defined in the file of the same name.
+LOCKSTEP_CONTROLLER(shown_log_controller)
 LOCKSTEP_CONTROLLER(detour_controller)  // sees what Escape is about to close
 LOCKSTEP_CONTROLLER(navigation_controller)
 LOCKSTEP_CONTROLLER(sandbox_controller)  // before the controllers that replace the run

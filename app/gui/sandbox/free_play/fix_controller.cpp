@@ -8,6 +8,7 @@
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
 #include "gui/model/time_slices.h"
+#include "gui/player/long_run.h"
 #include "gui/player/side_by_side/run_pair.h"
 #include "gui/sandbox/free_play/parting.h"
 #include "gui/sandbox/free_play/replay.h"
@@ -55,6 +56,15 @@ TimeUs simulate_to_same_end(KeptRun& kept, play::Run& replay) {
   kept.log->extend(before.ended());
   return end_us;
 }
+
+/// What a replay needs of the run before the change.
+struct Replay {
+  std::unique_ptr<KeptRun> before;
+  scenario::Scenario scripted;  ///< with the learner's faults as steps
+  std::set<std::string> provoked;
+  TimeUs shown_us = 0;
+  TimeUs until_us = 0;
+};
 
 /// Keeps the run before a changed setting, and the search for a counterexample, until the learner acts again.
 class FixController final : public gui::Controller {
@@ -157,20 +167,24 @@ class FixController final : public gui::Controller {
       return search();
     }
     judge_played_replay();
-    const TimeUs shown_us = view_.playback.now_us;
-    const TimeUs until_us = tape().trace().last().time_us;
-    simulate_effects(*tape().run(), until_us);
-    state_.player.follow(document(), view_.playback.now_us, view_.language);
-    replaced_ = std::make_unique<KeptRun>(KeptRun{nullptr, state_.player.take_log()});
-    scenario::Scenario scripted = tape().scenario();
-    scripted.steps = play::fault_script_of(*tape().run()).steps;
-    const std::set<std::string> provoked = state_.goals.provoked;
+    const auto replay = std::make_shared<Replay>();
+    replay->shown_us = view_.playback.now_us;
+    replay->until_us = tape().trace().last().time_us;
+    simulate_effects(*tape().run(), replay->until_us);
+    replaced_ =
+        std::make_unique<KeptRun>(KeptRun{nullptr, workspace_.models.get<gui::ShownLog>().read_all(document())});
+    replay->scripted = tape().scenario();
+    replay->scripted.steps = play::fault_script_of(*tape().run()).steps;
+    replay->provoked = state_.goals.provoked;
     workspace_.run(edit);
-    std::unique_ptr<KeptRun> before = std::move(replaced_);
+    replay->before = std::move(replaced_);
+    if (!replay->before->document || !tape().trace().empty()) return;  // It was not applied.
+    gui::simulate_until(workspace_, replay->until_us, [this, replay] { show_replay(std::move(*replay)); });
+  }
+
+  void show_replay(Replay replay) {
+    auto& [before, scripted, provoked, shown_us, until_us] = replay;
     const std::string& message = workspace_.models.get<gui::Sandbox>().message;
-
-    if (!before->document || !tape().trace().empty()) return;  // It was not applied.
-
     simulate_effects(*tape().run(), until_us);
     const TimeUs end_us = simulate_to_same_end(*before, *tape().run());
     state_.player.follow(document(), 0, view_.language);

@@ -213,8 +213,10 @@ void add_situation(const gui::Frame& frame, const free_play::State& state, Conte
   if (!paused.empty())
     text.push_back(buttons({asks(frame, {.id = "free/resume", .text = frame.say("free.resume", {paused}), .on = true},
                                  resume_command(paused))}));
-  if (state.breaker)
-    add_search_report(state.breaker->report(frame.ui.language, !state.player.log().harms().empty()), text);
+  if (state.breaker) {
+    const bool shows_harm = state.player.has_run() && !state.player.log().harms().empty();
+    add_search_report(state.breaker->report(frame.ui.language, shows_harm), text);
+  }
   if (state.before) {
     add_replay_result(frame, state, text);
     const cmd::OpenPair both;

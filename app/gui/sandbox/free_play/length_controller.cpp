@@ -10,6 +10,7 @@
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
 #include "gui/model/time_slices.h"
+#include "gui/player/long_run.h"
 #include "gui/sandbox/free_play/replay.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/sandbox/shown_run.h"
@@ -207,8 +208,11 @@ class LengthController final : public gui::Controller {
   }
 
   void show_own_outcome() {
-    simulate_effects(*tape().run(), state_.length->from_us + state_.length->script.fault().lasts_us);
-    show_outcome();
+    const TimeUs end_us = state_.length->from_us + state_.length->script.fault().lasts_us;
+    gui::simulate_until(workspace_, end_us, [this, end_us] {
+      simulate_effects(*tape().run(), end_us);
+      show_outcome();
+    });
   }
 
   /// Without a harm or a rejected write, it shows the end of the fault.

@@ -5,8 +5,10 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/turn_commands.h"
 #include "gui/model/controller.h"
+#include "gui/model/long_task.h"
 #include "gui/model/saved_json.h"
 #include "gui/model/signals.h"
+#include "gui/player/long_run.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "gui/sandbox/free_play/state.h"
 #include "platform/host.h"
@@ -21,7 +23,8 @@ namespace cmd = gui::cmd;
 /// Owns State, and keeps its player and its goals up to date with the shown run.
 class PlayController final : public gui::Controller {
  public:
-  explicit PlayController(gui::Workspace& workspace) : Controller(workspace) {
+  explicit PlayController(gui::Workspace& workspace)
+      : Controller(workspace), state_(workspace.models.get<gui::ShownLog>()) {
     workspace.models.publish(state_);
     on<cmd::DocumentReplaced>([this] {
       state_.player.forget();
@@ -62,12 +65,12 @@ class PlayController final : public gui::Controller {
 
   void update(double seconds) override {
     follow();
-    if (view_.screen.is_free()) state_.player.advance(tape(), view_.playback, seconds);
+    if (state_.player.has_run()) state_.player.advance(tape(), view_.playback, seconds);
   }
 
   void after_frame(double /*seconds*/) override {
     view_.picture_moves = view_.picture_moves || busy();
-    if (in_own_run() && !is_new_) sandbox_us_ = time_to_return_to();
+    if (in_own_run() && !is_new_ && !has_long_task()) sandbox_us_ = time_to_return_to();
   }
 
   bool busy() const override { return state_.player.moves(); }
@@ -97,6 +100,7 @@ class PlayController final : public gui::Controller {
 
   const gui::Sandbox& sandbox() const { return workspace_.models.get<gui::Sandbox>(); }
   bool in_sandbox() const { return workspace_.models.get<gui::SandboxStatus>().shown; }
+  bool has_long_task() const { return workspace_.models.get<gui::RunningTask>().task != nullptr; }
   bool in_own_run() const { return in_sandbox() && document().world() == gui::World::kSimulated; }
 
   /// A replay begins before its faults and does not go on by itself later, so the user returns to its result.
@@ -116,8 +120,10 @@ class PlayController final : public gui::Controller {
     const bool plays_on = std::exchange(plays_on_, false);
     if (!view_.screen.is_free()) return state_.player.forget();
     const bool has_place = document().has_steps() || !view_.shown.id.empty();  // A link or a page has chosen it.
-    if (is_new && tape().position() == trace::kNoEvent && !has_place && !tape().runs_by_itself()) begin();
+    const bool is_at_start = tape().position() == trace::kNoEvent && !tape().runs_by_itself();
+    if (is_new && is_at_start && !has_place && !has_long_task()) begin();
     if (plays_on) view_.playback.play();
+    if (!gui::prepare_log(workspace_)) return state_.player.forget();
     state_.player.set_order(client_order());
     state_.player.follow(document(), view_.playback.now_us, view_.language);
     if (in_sandbox() && document().world() != gui::World::kExplored &&
@@ -150,8 +156,13 @@ class PlayController final : public gui::Controller {
     view_.playback.play();
     if (in_own_run() && sandbox_us_ != 0) {
       view_.playback.pause();
-      tape().seek_time(sandbox_us_ + play::kScriptDriftUs);
-    } else if (in_own_run() && !state_.goals.all.empty()) {
+      const TimeUs place_us = sandbox_us_ + play::kScriptDriftUs;
+      return gui::simulate_until(workspace_, place_us, [this, place_us] {
+        tape().seek_time(place_us);
+        workspace_.after_seek();
+      });
+    }
+    if (in_own_run() && !state_.goals.all.empty()) {
       tape().seek_time(kAtWorkUs);
       // The moment that a lesson is about could pass while its goals are read.
       if (!lesson_of(sandbox().scenario).empty()) view_.playback.pause();

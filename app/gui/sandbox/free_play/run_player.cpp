@@ -71,17 +71,15 @@ void RunPlayer::forget() {
 void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language language) {
   constexpr TimeUs kLiveStepUs = 100 * kMillisecond;  // A live run's timers and strip move on between its events.
   constexpr int64_t kNewsMax = 200;                   // events; more are a jump
-  document.refresh();
   const gui::Tape& tape = document.tape();
-  const bool is_new =
-      std::exchange(past_, document.past()) != document.past() || !log_ || &log_->run() != &tape.trace();
+  const auto& log = shown_log_.read_all(document);
+  const bool is_new = log_ != log;
   if (is_new) {
     forget();
-    log_ = std::make_unique<storyboard::RunLog>(tape.trace(), false);
+    log_ = log;
     scan_ = std::make_unique<motion::EventScan>(motion::EventScan{tape.trace(), shown_, trace::Cursor(tape.trace())});
   }
   if (!is_on_way()) goal_ = trace::kNoEvent;  // Going back does not start the way there again.
-  log_->extend(tape.ended());
   const bool is_at_present = tape.runs_by_itself() && tape.position() + 1 == tape.trace().size();
   const size_t harms = log_->harms().size();
   if (is_at_present) log_->wait_until(now_us);

@@ -7,6 +7,7 @@
 
 #include "gui/model/document.h"
 #include "gui/model/playback.h"
+#include "gui/player/shown_log.h"
 #include "gui/player/turns/display.h"
 #include "scene/motion/event_scan.h"
 #include "scene/views/layout.h"
@@ -18,6 +19,8 @@ namespace lockstep::free_play {
 /// It never simulates beyond the event that it shows, so the learner acts at the end of the run, without a branch.
 class RunPlayer {
  public:
+  explicit RunPlayer(gui::ShownLog& shown_log) : shown_log_(shown_log) {}
+
   /// Call when the document is replaced or no longer shown.
   void forget();
   /// Catches up with whatever has moved the run. Call it before the others.
@@ -47,8 +50,6 @@ class RunPlayer {
   bool are_rows_held() const { return !layout_->held_rows.empty(); }
 
   const storyboard::RunLog& log() const { return *log_; }
-  /// Call follow() before anything else afterwards.
-  std::unique_ptr<storyboard::RunLog> take_log() { return std::move(log_); }
   bool has_run() const { return log_ != nullptr; }
   /// It lags behind the run until a message has arrived.
   const storyboard::Stop& stop() const { return stop_; }
@@ -73,8 +74,8 @@ class RunPlayer {
   bool are_lights_outdated() const;
   bool decides() const;
 
-  std::unique_ptr<storyboard::RunLog> log_;
-  uint64_t past_ = 0;  // Document::past() for `log_`
+  gui::ShownLog& shown_log_;
+  std::shared_ptr<storyboard::RunLog> log_;
   views::VisibleItems shown_;
   storyboard::ClientOrder order_ = storyboard::ClientOrder::kArrival;
   std::unique_ptr<motion::EventScan> scan_;

@@ -234,6 +234,7 @@ float lights_height(const gui::Ui& ui) { return ui.em(ui.on_phone() ? 3.3F : 3);
 void draw_run(const gui::Frame& frame, views::Look look, scene::Rect rect) {
   const gui::Ui& ui = frame.ui;
   const RunPlayer& player = frame.model<State>().player;
+  if (!player.has_run()) return;
   const float row = lights_height(ui);
   const float margin = ui.em(ui.on_phone() ? 0.3F : 1.2F);
   look.size.h = std::max(1.0F, rect.h - 2 * row);

@@ -21,7 +21,7 @@ namespace lockstep::free_play {
 /// A finished run that stays for comparison.
 struct KeptRun {
   std::unique_ptr<gui::Document> document;
-  std::unique_ptr<storyboard::RunLog> log;  ///< of its trace
+  std::shared_ptr<storyboard::RunLog> log;  ///< of its trace
 };
 
 /// A timed fault whose length the learner varies, and its worst case.
@@ -59,6 +59,8 @@ struct DraggedValue {
 
 /// What the controllers of free play share, and what its screen draws.
 struct State {
+  explicit State(gui::ShownLog& log) : player(log) {}
+
   RunPlayer player;
   Goals goals;
   std::optional<play::Breaker> breaker;

@@ -8,6 +8,7 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
+#include "gui/player/long_run.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/sandbox/shown_run.h"
 #include "gui/widgets/typed_number.h"
@@ -135,10 +136,12 @@ class ValueController final : public gui::Controller {
     workspace_.run(cmd::OpenActions{});
     const bool plays = view_.playback.playing;
     workspace_.run(change);
-    tape().seek_time(now_us + play::kScriptDriftUs);
-    workspace_.after_seek();
-    view_.playback.move_playhead(std::max(view_.playback.now_us, now_us));
-    if (plays) view_.playback.play();
+    gui::simulate_until(workspace_, now_us, [this, now_us, plays] {
+      tape().seek_time(now_us + play::kScriptDriftUs);
+      workspace_.after_seek();
+      view_.playback.move_playhead(std::max(view_.playback.now_us, now_us));
+      if (plays) view_.playback.play();
+    });
   }
 
   /// Time waits while a menu is open, so the replay is not played, but shown at its result.

@@ -60,22 +60,62 @@ TEST_CASE("going to the end of a long run shows its progress, and the user can i
   }
 }
 
-TEST_CASE("a change to a long run draws a notice first") {
+/// The window must show progress that begins with `text`, and then the picture again.
+void perform_with_progress(Player& player, const gui::AnyCommand& command, const std::string& text) {
+  player.app().perform(command);
+  player.frame();
+  player.frame();
+  REQUIRE(player.has_long_task());
+  CHECK(player.app().view().notice.starts_with(text));
+  player.finish_long_task();
+  player.frame();
+  CHECK(player.sees("light/1"));
+}
+
+TEST_CASE("a new branch of a long run is judged with progress") {
+  const bool is_in_details = GENERATE(true, false);
+  CAPTURE(is_in_details);
   Player player;
-  open_in_details(player, source_of_rounds(5, 400));
-  player.perform(gui::cmd::ToEnd{});
-  const gui::Tape& tape = player.app().document().tape();
-  player.perform(gui::cmd::Seek{tape.position() - 1000});
-  gui::KeyPress crash;
-  REQUIRE(gui::key_named("k", crash));
-  player.input().key(crash, true);
-  player.input().key(crash, false);
+  player.perform(gui::cmd::OpenScenario{{"", source_of_rounds(5, 200)}});
+  if (is_in_details) player.press("f3");
+  REQUIRE(player.app().view().screen.is_free() != is_in_details);
+  player.perform(gui::cmd::Seek{40'000});
+  player.perform(gui::cmd::Seek{39'000});
+  const gui::cmd::InjectFault crash = {{scenario::Action::kCrash, "C1", {}}};
+  perform_with_progress(player, crash, "Checking the run");
+  CHECK(player.value_at("/clients/C1/process") == "crashed");
+  perform_with_progress(player, gui::cmd::Undo{}, "Checking the run");
+
+  INFO("Undo from a short branch, and Esc meanwhile");
+  player.perform(gui::cmd::Seek{100});
+  player.perform(crash);
+  player.app().perform(gui::cmd::Undo{});
   player.frame();
-  CHECK(player.sees("Updating this long run"));
-  CHECK_FALSE(tape.can_undo());
+  CHECK_FALSE(player.sees("light/1"));
+  player.press("escape");
+  player.finish_long_task();
   player.frame();
-  CHECK(tape.can_undo());
-  CHECK_FALSE(player.sees("Updating this long run"));
+  CHECK(player.sees("light/1"));
+}
+
+TEST_CASE("a long run is replayed with progress") {
+  nlohmann::json source = source_of_rounds(5, 200);
+  source["steps"] = R"([{"after_ms": 180000, "do": ["pause C1"], "for_ms": 1000}])"_json;
+  Player player;
+  player.perform(gui::cmd::OpenScenario{{"", source}});
+  player.app().document().tape().seek_time(190 * kSecond);
+  player.perform(gui::cmd::Seek{player.app().document().tape().position()});
+  SECTION("for a new setting") {
+    const auto fence = [](nlohmann::json& edited, const auto&) { edited["resource"]["rule"] = "greater_or_equal"; };
+    perform_with_progress(player, gui::cmd::ReplayWith{{fence}}, "Simulating");
+    CHECK(player.state().before != nullptr);
+    CHECK(player.now().time_us > 179 * kSecond);
+  }
+  SECTION("for a new length of its fault") {
+    player.perform(gui::cmd::SelectFault{});
+    perform_with_progress(player, gui::cmd::SetFaultLength{2 * kSecond}, "Simulating");
+    CHECK(player.now().time_us == 182 * kSecond);
+  }
 }
 
 TEST_CASE("a fault at the idle end of a long run continues it without a branch") {
