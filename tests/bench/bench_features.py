@@ -126,6 +126,8 @@ def prepare(user, action: str, folder: Path):
 
 
 def seconds_of(user, feature: Feature, folder: Path) -> float:
+    if not isinstance(user, Desktop):
+        user.page.evaluate("hideMessage()")  # The banner about a large file would take the next Escape.
     for action in feature.actions:
         act = prepare(user, action, folder)
         user.look()

@@ -26,8 +26,9 @@ class Visitor(User):
 
     def press(self, *chords):
         for chord in chords:
+            is_typed = len(chord) == 1 and self.page.evaluate("app.status().typing")
             self.page.press_key(chord)
-            if len(chord) == 1 and self.page.evaluate("app.status().typing"):
+            if is_typed:
                 self.page.send("Input.insertText", text=chord)
             self.look()
 

@@ -113,6 +113,15 @@ class Lecture(unittest.TestCase):
                          expected)
 
 
+class Editor(PageCase):
+    def test_a_plan_is_opened_with_the_browsers_file_chooser(self):
+        self.page.resize(1920, 1080)
+        self.page.load("lang=en")
+        self.page.click("area/teach")
+        self.page.choose("teach/open", ROOT / "lessons/lectures/lecture-45.json")
+        self.assertIn("editor/part/1", self.page.items())
+
+
 class Homework(PageCase):
     def setUp(self):
         # Without a UTF-8 locale, Chromium saves a file with a Chinese name as "download".

@@ -12,10 +12,12 @@
 #include "course/lesson/reading.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/model/commands/sandbox_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/teaching/editor/state.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -27,7 +29,11 @@ class OwnPlansController final : public Controller {
       folder_ = base::path_text(std::filesystem::path(options.progress).parent_path() / "plans");
     workspace.models.publish(state_);
     on<cmd::NewPlan>([this] { report_if(create()); });
-    on<cmd::ChoosePlan>([this] { choose("editor.choose_plan", &OwnPlansController::copy_received); });
+    on<cmd::ChoosePlan>([this] {
+      // A browser has its own file picker.
+      if (platform::host().upload_file != nullptr) return workspace_.run(cmd::ChooseFile{});
+      choose("editor.choose_plan", &OwnPlansController::copy_received);
+    });
     on<cmd::CopyPlan>([this](const auto& command) { report_if(copy(command.file, view_.language)); });
     on<cmd::OpenPlan>([this](const auto& command) {
       if (view_.presenter.on()) workspace_.run(cmd::TogglePresenter{});
