@@ -10,16 +10,15 @@
 #include "base/place.h"
 #include "base/printable.h"
 #include "base/utf8.h"
+#include "course/assessment/assignment_reader.h"
 #include "course/assessment/checkpoint_edition.h"
 #include "course/assessment/hand_in.h"
 #include "course/assessment/question_template.h"
 #include "course/assessment/teaching_file.h"
-#include "course/catalog/chapter.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
 #include "course/catalog/lesson_reference.h"
 #include "course/catalog/opening.h"
-#include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "migration/assignment.h"
 #include "recipes/fields.h"
@@ -28,78 +27,6 @@
 
 namespace lockstep::assessment {
 namespace {
-
-/// What embedded content is read as. It is no file's name, so the window does not try to reload it.
-std::string embedded_name(const scenario::Place& place) { return place.file + "#" + place.pointer; }
-
-/// Moves the problems of embedded content to their place in the assignment.
-std::vector<scenario::Problem> embedded_problems(std::vector<scenario::Problem> problems,
-                                                 const scenario::Place& place) {
-  for (scenario::Problem& problem : problems) {
-    if (problem.file == embedded_name(place)) problem = place.below(problem.pointer).problem(problem.message);
-  }
-  return problems;
-}
-
-scenario::Result<AssignmentItem> lesson_item(const nlohmann::json& value, const scenario::Place& place, bool is_own) {
-  auto read = course::lesson_from_json(value, embedded_name(place));
-  if (!read) return embedded_problems(read.problems(), place);
-  const std::string file = is_own ? "" : course::built_in_file(read.value().id);
-  if (!file.empty()) read.value().file = file;
-  const auto lesson = std::make_shared<const course::Lesson>(std::move(read.value()));
-  return AssignmentItem{.kind = ItemKind::kLesson,
-                        .id = lesson->id,
-                        .title = lesson->title,
-                        .file = file,
-                        .lesson = lesson,
-                        .questions = lesson_questions(*lesson),
-                        .is_own = is_own};
-}
-
-scenario::Result<AssignmentItem> challenge_item(const nlohmann::json& value, const scenario::Place& place) {
-  auto read = course::challenge_from_json(value, embedded_name(place));
-  if (!read) return embedded_problems(read.problems(), place);
-  const std::string file = course::built_in_file(read.value().id);
-  if (!file.empty()) read.value().file = file;
-  const auto challenge = std::make_shared<const course::Challenge>(std::move(read.value()));
-  return AssignmentItem{.kind = ItemKind::kChallenge,
-                        .id = challenge->id,
-                        .title = challenge->title,
-                        .file = file,
-                        .challenge = challenge};
-}
-
-AssignmentItem checkpoint_item(const std::string& id, const nlohmann::json& bodies, const scenario::Place& place) {
-  std::vector<course::QuestionTemplate> templates;
-  for (const nlohmann::json& body : bodies) templates.push_back({place.at(templates.size()), body.at("id"), body});
-  std::vector<scenario::Problem> ignored;
-  const std::vector<course::Chapter> chapters = course::load_chapters(scenario::data_folder() + "/lessons", ignored);
-  const course::Chapter* chapter = course::find_chapter(chapters, id);
-  return {.kind = ItemKind::kCheckpoint,
-          .id = std::string(course::kCheckpointScheme) + id,
-          .title = chapter != nullptr ? chapter->title : i18n::Text{id, id},
-          .templates = std::make_shared<const std::vector<course::QuestionTemplate>>(std::move(templates))};
-}
-
-/// A chapter's id starts with its number, as in "06-fencing".
-bool is_chapter_id(const std::string& id) { return id.find_first_not_of("0123456789") == 2 && id[2] == '-'; }
-
-scenario::Result<AssignmentItem> item_from_json(const nlohmann::json& entry, const nlohmann::json& content,
-                                                const scenario::Place& item_place) {
-  const std::string& kind = entry.begin().key();
-  const scenario::Place place = item_place.at(kind);
-  if (kind == "own_lesson") return lesson_item(entry.front(), place, /*is_own=*/true);
-  const auto id = entry.front().get<std::string>();
-  const std::string key = kind == "checkpoint" ? std::string(course::kCheckpointScheme) + id : id;
-  const scenario::Problem missing = place.problem(i18n::diagnostic("homework.error.not_embedded", id));
-  if (!content.contains(key)) return missing;
-  const nlohmann::json& embedded = content.at(key);
-  const scenario::Place embedded_place = scenario::Place{place.file, "/content"}.at(key);
-  if (kind == "lesson") return lesson_item(embedded, embedded_place, /*is_own=*/false);
-  if (kind == "challenge") return challenge_item(embedded, embedded_place);
-  if (!embedded.is_array() || !is_chapter_id(id)) return missing;
-  return checkpoint_item(id, embedded, embedded_place);
-}
 
 /// `edition` is empty for today's templates.
 scenario::Result<migration::ChapterTemplates> templates_to_embed(const std::string& name, const std::string& edition) {
@@ -122,28 +49,6 @@ nlohmann::json item_with_ids(nlohmann::json entry) {
     }
   }
   return entry;
-}
-
-/// Requires JSON that fits the schema. `names`: by item, what errors call it instead of its place in the file.
-scenario::Result<Assignment> assignment_from_json(const nlohmann::json& root, const std::string& file,
-                                                  const std::vector<std::string>& names = {}) {
-  Assignment assignment = {root.at("id").get<std::string>(),
-                           text_in_any_language(root.at("title")),
-                           {},
-                           root.dump(2) + "\n",
-                           root.value("replaces", "")};
-  const nlohmann::json content = root.value("content", nlohmann::json::object());
-  for (const nlohmann::json& entry : root.at("items")) {
-    const size_t index = assignment.items.size();
-    auto item = item_from_json(entry, content, scenario::Place{file, "/items"}.at(index));
-    const scenario::Place place =
-        names.empty() ? scenario::Place{file, "/items"}.at(index) : scenario::Place{names[index], ""};
-    if (!item) return names.empty() ? item.problems() : std::vector{place.problem(item.problems().front().message)};
-    if (course::index_of(assignment.items, item.value().id) < index)
-      return place.problem(i18n::diagnostic("homework.error.repeated", item.value().id));
-    assignment.items.push_back(std::move(item.value()));
-  }
-  return assignment;
 }
 
 /// Adds a built-in lesson, challenge or checkpoint to `embedded`.
@@ -200,13 +105,19 @@ bool is_scored_alike(const AssignmentItem& one, const AssignmentItem& other) {
 
 std::string AssignmentItem::number_and_id() const { return file.empty() ? id : course::number_and_id(id); }
 
-scenario::Result<Assignment> load_assignment(const std::string& path) {
+scenario::Result<AssignmentReader> start_reading_assignment(const std::string& path) {
   auto stored = read_teaching_file(path, course::FileKind::kAssignment);
   if (!stored) return stored.problems();
   auto content = migration::current_assignment(std::move(stored.value()), path, templates_to_embed);
   if (!content) return content.problems();
   for (nlohmann::json& entry : content.value().at("items")) entry = item_with_ids(std::move(entry));
-  return assignment_from_json(content.value(), path);
+  return AssignmentReader(std::move(content.value()), path);
+}
+
+scenario::Result<Assignment> load_assignment(const std::string& path) {
+  auto reader = start_reading_assignment(path);
+  if (!reader) return reader.problems();
+  return reader.value().take_assignment();
 }
 
 scenario::Result<Assignment> make_assignment(const std::string& title, const std::vector<std::string>& picks) {
@@ -227,7 +138,7 @@ scenario::Result<Assignment> make_assignment(const std::string& title, const std
   root["content"] = std::move(content);
   const auto problems = scenario::check_against_schema(root, "assignment.schema.json", {text, ""});
   if (!problems.empty()) return problems;
-  auto assignment = assignment_from_json(root, text, picks);
+  auto assignment = AssignmentReader(std::move(root), text, picks).take_assignment();
   for (size_t i = 0; assignment && i < picks.size(); ++i) {
     const AssignmentItem& item = assignment.value().items[i];
     if (item.lesson == nullptr) continue;

@@ -93,9 +93,9 @@ void go_to_found(const Frame& frame, std::span<const int64_t> found, bool forwar
 std::string count_text(const Frame& frame, std::span<const int64_t> found) {
   const EventSearch& search = frame.view.tools.search;
   if (!search.active()) return {};
-  const std::string more = search.thinks() ? "…" : "";
-  if (found.empty()) return search.thinks() ? more : frame.words("gui.nothing_found");
-  const std::string all = std::to_string(found.size()) + more;
+  if (search.thinks()) return search.percent_searched() == 0 ? "…" : std::to_string(search.percent_searched()) + "%…";
+  if (found.empty()) return frame.words("gui.nothing_found");
+  const std::string all = std::to_string(found.size());
   const auto here = std::lower_bound(found.begin(), found.end(), frame.document.tape().position());
   if (here == found.end() || *here != frame.document.tape().position()) return frame.say("gui.found_many", {all});
   return frame.say("gui.found_at", {std::to_string(here - found.begin() + 1), all});

@@ -23,6 +23,8 @@ class EventSearch {
 
   bool active() const { return !words_.empty(); }
   bool thinks() const { return active() && next_ < known_; }  ///< there is more to look at
+  /// Requires thinks().
+  int64_t percent_searched() const { return 100 * next_ / known_; }
   /// Events, in their order.
   const std::vector<int64_t>& found() const { return found_; }
   /// Another one whenever something else is found.

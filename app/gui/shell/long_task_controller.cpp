@@ -1,4 +1,6 @@
 // Advances the running LongTask in each frame, and shows its progress.
+#include <optional>
+#include <string>
 #include <utility>
 
 #include "gui/model/controller.h"
@@ -23,20 +25,35 @@ class LongTaskController final : public Controller {
 
   void update(double /*seconds*/) override {
     if (!busy()) return;
-    if (slices_.advance(*running_.task)) return workspace_.notice(running_.task->progress());
-    take_task()->finish();
+    if (view_.notice != progress_ && !view_.notice.empty()) postponed_ = {view_.notice, view_.notice_style};
+    if (slices_.advance(*running_.task)) {
+      progress_ = running_.task->progress();
+      return workspace_.notice(progress_);
+    }
+    const std::optional<Notice> postponed = postponed_;
+    const std::shared_ptr<LongTask> task = take_task();
+    if (postponed) workspace_.notice(postponed->text, postponed->style);
+    task->finish();
   }
 
   bool busy() const override { return running_.task != nullptr; }
 
  private:
+  struct Notice {
+    std::string text;
+    NoticeStyle style;
+  };
+
   std::shared_ptr<LongTask> take_task() {
+    postponed_.reset();
     if (busy()) view_.notice.clear();
     return std::exchange(running_.task, nullptr);
   }
 
   RunningTask running_;
   TimeSlices slices_;
+  std::string progress_;             // the notice that this controller set last
+  std::optional<Notice> postponed_;  // another notice, which the progress has replaced
 };
 
 }  // namespace

@@ -44,7 +44,11 @@ class MenuMaker : MenuBuilder {
     switch (id.kind) {
       case MenuKind::kNone: break;
       case MenuKind::kThing: add_thing(id.thing); break;
-      case MenuKind::kLight: add_light(workspace_.models.get<State>().player.stop().lights.at(id.light)); break;
+      case MenuKind::kLight:
+        // There are no lights while a new branch is judged.
+        if (const auto& lights = workspace_.models.get<State>().player.stop().lights; id.light < lights.size())
+          add_light(lights[id.light]);
+        break;
       case MenuKind::kSettings: add_all_settings(); break;
       case MenuKind::kMore: add_more(); break;
       case MenuKind::kChoices: add_choices(id.setting); break;

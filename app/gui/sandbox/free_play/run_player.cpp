@@ -62,6 +62,7 @@ void RunPlayer::forget() {
   *layout_ = {};
   scan_.reset();
   log_.reset();
+  stop_ = {};
   fade_left_ms_ = 0;
   is_axis_held_ = false;
   is_axis_outdated_ = false;

@@ -175,14 +175,14 @@ class LinkOpener {
     const std::string& name = fields_["homework"];
     const std::string path = file.empty() ? assessment::built_in_assignment(name) : file;
     if (path.empty()) return message("web.link.homework", name);
-    if (auto loaded = assessment::load_assignment(path); !loaded) {
-      scenario::Problem problem = loaded.problems().front();
-      problem.file = name;
-      return problem_text(problem);
-    }
+    const Page page = view_.page;
     uncover();
-    app_.perform(cmd::OpenHomework{path});
-    return {};
+    view_.page = page;  // It stays while a long assignment is read, or if that fails.
+    std::vector<scenario::Problem> problems;
+    app_.perform(cmd::OpenHomework{path, &problems});
+    if (problems.empty()) return {};
+    problems.front().file = name;
+    return problem_text(problems.front());
   }
 
  private:

@@ -1,6 +1,7 @@
 // Opens assignments, a student's work on them and their items, also after a restart.
 #include <algorithm>
 #include <filesystem>
+#include <functional>
 #include <utility>
 
 #include "course/assessment/answer_matching.h"
@@ -16,6 +17,7 @@
 #include "gui/model/saved_json.h"
 #include "gui/model/signals.h"
 #include "gui/sandbox/file_dialog.h"
+#include "gui/teaching/homework/assignment_reading.h"
 #include "gui/teaching/homework/stored_homework.h"
 #include "platform/host.h"
 #include "scenario/reading.h"
@@ -55,6 +57,7 @@ class HomeworkController final : public Controller {
   }
 
   void before_draw() override {
+    if (std::exchange(hides_item_, false)) show_page();
     update_reminder();
     const bool shown = view_.page == Page::kHomework;
     if (!std::exchange(page_shown_, shown) && shown) {
@@ -87,7 +90,15 @@ class HomeworkController final : public Controller {
   void restore_state(const nlohmann::json& screen) override {
     // An assignment that is opened anew asks for the name, since the next student may be at this computer.
     waits_ = !state_.assignment || !screen.is_null();
-    if (state_.assignment || screen.contains("homework")) continue_saved();
+    if (!state_.assignment && !screen.contains("homework")) return;
+    continue_saved([this, screen] { reopen_item(screen); });
+    hides_item_ = reading_.is_running();
+  }
+
+ private:
+  const assessment::Assignment& assignment() const { return homework_.assignment(); }
+
+  void reopen_item(const nlohmann::json& screen) {
     resume::read_part(screen, "homework", [&](const nlohmann::json& saved) {
       if (!state_.work || saved.at("assignment") != assignment().id || saved.at("student") != homework_.work().student)
         return;
@@ -98,9 +109,6 @@ class HomeworkController final : public Controller {
       if (question && state_.work_on(item).answers.contains(*question + 1)) explain(item, *question);
     });
   }
-
- private:
-  const assessment::Assignment& assignment() const { return homework_.assignment(); }
 
   void update_reminder() {
     const bool was_at_homework =
@@ -142,16 +150,32 @@ class HomeworkController final : public Controller {
 
   /// Reopens the assignment of the last session, unless the user has opened another. This waits until it is needed,
   /// because it computes the questions of all its checkpoints.
-  void continue_saved() {
-    if (!std::exchange(waits_, false)) return;
+  void continue_saved(const std::function<void()>& then = [] {}) {
+    if (!waits_ || reading_.is_running()) return;
+    std::string file;
+    resume::read_part(view_.saved, "homework", [&](const nlohmann::json& saved) {
+      if (state_.assignment) return;
+      if (saved.contains("form")) workspace_.run(cmd::NewAssignment{});
+      if (const std::string id = saved.value("assignment", ""); !id.empty()) file = store_.file_of(id);
+    });
+    if (file.empty()) {
+      continue_saved_work();
+      return then();
+    }
+    const auto problems = reading_.start(file, [this, then](assessment::Assignment loaded) {
+      take_up(std::move(loaded));
+      continue_saved_work();
+      then();
+    });
+    if (problems.empty()) return;
+    waits_ = false;
+    homework_.fail(problems.front());
+  }
+
+  void continue_saved_work() {
+    waits_ = false;
     resume::read_part(view_.saved, "homework", [&](const nlohmann::json& saved) {
       const std::string id = saved.value("assignment", "");
-      if (!state_.assignment && saved.contains("form")) workspace_.run(cmd::NewAssignment{});
-      if (!state_.assignment && !id.empty() && !store_.file_of(id).empty()) {
-        auto loaded = assessment::load_assignment(store_.file_of(id));
-        if (!loaded) return homework_.fail(loaded.problems().front());
-        take_up(std::move(loaded.value()));
-      }
       if (!state_.assignment || assignment().id != id || state_.work || !saved.contains("student")) return;
       start_as(saved.at("student").get<std::string>());
       state_.handed_in = saved.value("handed_in", "");
@@ -188,36 +212,46 @@ class HomeworkController final : public Controller {
   }
 
   std::vector<scenario::Problem> open(const std::string& file) {
-    if (assessment::kind_of_file(file) == course::FileKind::kHandIn) return open_hand_in(file);
-    auto loaded = assessment::load_assignment(file);
-    if (!loaded) return loaded.problems();
-    waits_ = false;
+    // The window needs a document behind the page, and opening it later would cancel the reading.
     if (workspace_.document == nullptr) {
       if (auto problems = workspace_.open(""); !problems.empty()) return problems;
+      show_page();
     }
-    if (!state_.assignment || assignment().source != loaded.value().source) {
+    if (assessment::kind_of_file(file) == course::FileKind::kHandIn) return open_hand_in(file);
+    return reading_.start(file, [this](assessment::Assignment loaded) { show_assignment(std::move(loaded)); });
+  }
+
+  void show_assignment(assessment::Assignment loaded) {
+    waits_ = false;
+    if (!state_.assignment || assignment().source != loaded.source) {
       clear_stage();
-      take_up(std::move(loaded.value()));
+      take_up(std::move(loaded));
       if (const auto problem = store_.keep(assignment())) homework_.fail(*problem);
     }
     state_.choices.clear();
     show_page();
-    return {};
   }
 
   std::vector<scenario::Problem> open_hand_in(const std::string& file) {
     const auto loaded = assessment::load_hand_in(file);
     if (!loaded) return loaded.problems();
-    const std::string& id = loaded.value().assignment;
-    if (!state_.assignment || assignment().id != id) {
-      const std::string kept = store_.file_of(id);
-      if (assessment::kind_of_file(kept) != course::FileKind::kAssignment)
-        return {{file, "", i18n::diagnostic("homework.error.assignment_first")}};
-      if (auto problems = open(kept); !problems.empty()) return problems;
+    const assessment::HandIn& hand_in = loaded.value();
+    if (state_.assignment && assignment().id == hand_in.assignment) {
+      show_hand_in(hand_in);
+      return {};
     }
-    if (start(loaded.value())) homework_.dismiss_read_problem();
+    const std::string kept = store_.file_of(hand_in.assignment);
+    if (assessment::kind_of_file(kept) != course::FileKind::kAssignment)
+      return {{file, "", i18n::diagnostic("homework.error.assignment_first")}};
+    return reading_.start(kept, [this, hand_in](assessment::Assignment assigned) {
+      show_assignment(std::move(assigned));
+      show_hand_in(hand_in);
+    });
+  }
+
+  void show_hand_in(const assessment::HandIn& hand_in) {
+    if (start(hand_in)) homework_.dismiss_read_problem();
     show_page();
-    return {};
   }
 
   void leave_view() {
@@ -302,7 +336,9 @@ class HomeworkController final : public Controller {
   StoredHomework homework_;
   Homework& state_ = homework_.state;
   assessment::HomeworkStore& store_ = homework_.store;
+  AssignmentReading reading_{workspace_};
   bool page_shown_ = false;
+  bool hides_item_ = false;      ///< the last session's item must not be shown before its assignment has been read
   bool is_at_homework_ = false;  ///< its page or one of its items is shown
   bool waits_ = false;           ///< the last session's homework has not been reopened yet
   size_t explained_ = 0;         ///< the checkpoint question whose run was opened last

@@ -98,6 +98,23 @@ TEST_CASE("a new branch of a long run is judged with progress") {
   CHECK(player.sees("light/1"));
 }
 
+TEST_CASE("while a branch is judged, the panel drops the old outcome, and a notice waits for the end") {
+  Player player;
+  player.perform(gui::cmd::OpenScenario{{"", source_of_rounds(5, 200)}});
+  player.perform(gui::cmd::Seek{40'000});
+  player.perform(gui::cmd::Seek{39'000});
+  REQUIRE_FALSE(player.state().player.stop().lights.empty());
+  player.app().perform(gui::cmd::InjectFault{{scenario::Action::kCrash, "C1", {}}});
+  player.app().view().notice = "From the command";
+  player.app().view().notice_s = 6;
+  player.frame();
+  player.frame();
+  REQUIRE(player.has_long_task());
+  CHECK(player.state().player.stop().lights.empty());
+  player.finish_long_task();
+  CHECK(player.app().view().notice == "From the command");
+}
+
 TEST_CASE("a long run is replayed with progress") {
   nlohmann::json source = source_of_rounds(5, 200);
   source["steps"] = R"([{"after_ms": 180000, "do": ["pause C1"], "for_ms": 1000}])"_json;

@@ -1,9 +1,11 @@
-// A trace that takes the window many frames to read.
+// A trace or an assignment that takes the window many frames to read.
 #include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
 
+#include "course/assessment/assignment.h"
+#include "course/catalog/ids.h"
 #include "player.h"
 #include "scenario/reading.h"
 #include "trace/json.h"
@@ -63,6 +65,39 @@ TEST_CASE("a large trace shows its progress, and can be canceled or fail without
     CHECK(notice.contains(".jsonl:" + std::to_string(file.events + 2)));
     CHECK(player.app().document().file() == before);
   }
+}
+
+TEST_CASE("a long assignment shows its progress, and can be canceled or fail without leaving the open run") {
+  std::vector<std::string> lessons;
+  for (int number = 10; number < 35; ++number) lessons.push_back(course::built_in_file("L" + std::to_string(number)));
+  nlohmann::json assignment = nlohmann::json::parse(assessment::make_assignment("Term", lessons).value().source);
+  const std::string path = std::filesystem::temp_directory_path() / ("term-" + std::to_string(getpid()) + ".json");
+  Player player;
+  const std::string& notice = player.app().view().notice;
+  const auto begin = [&] {
+    std::ofstream(path) << assignment;
+    player.input().drop(path);
+    player.frame();
+    player.frame();
+    std::filesystem::remove(path);
+    CHECK(notice.starts_with("Opening the assignment"));
+  };
+  begin();
+  player.press("escape");
+  CHECK_FALSE(player.has_long_task());
+  CHECK(player.app().view().page != gui::Page::kHomework);
+
+  assignment["items"].push_back({{"lesson", "L99"}});
+  begin();
+  player.finish_long_task();
+  CHECK(notice.contains("L99"));
+  CHECK(player.app().view().page != gui::Page::kHomework);
+
+  assignment["items"].erase(lessons.size());
+  begin();
+  player.finish_long_task();
+  player.frame();
+  CHECK(player.sees("homework/name"));
 }
 
 }  // namespace
