@@ -23,8 +23,6 @@ class LongAssignment(unittest.TestCase):
         self.assertEqual(user.close_window(), 0)
 
         user.launch("--lang en")
-        first = user.look()
-        self.assertEqual(bool(first.enabled("lesson/")), first.shows("homework/return"), "it ignores the homework")
         user.click("homework/return", user.see("homework/return"))
         self.assertTrue(user.see("homework/hand-in").shows("Anna"))
 

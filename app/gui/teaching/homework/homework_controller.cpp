@@ -57,7 +57,6 @@ class HomeworkController final : public Controller {
   }
 
   void before_draw() override {
-    if (std::exchange(hides_item_, false)) show_page();
     update_reminder();
     const bool shown = view_.page == Page::kHomework;
     if (!std::exchange(page_shown_, shown) && shown) {
@@ -90,9 +89,7 @@ class HomeworkController final : public Controller {
   void restore_state(const nlohmann::json& screen) override {
     // An assignment that is opened anew asks for the name, since the next student may be at this computer.
     waits_ = !state_.assignment || !screen.is_null();
-    if (!state_.assignment && !screen.contains("homework")) return;
-    continue_saved([this, screen] { reopen_item(screen); });
-    hides_item_ = reading_.is_running();
+    if (state_.assignment || screen.contains("homework")) continue_saved([this, screen] { reopen_item(screen); });
   }
 
  private:
@@ -338,7 +335,6 @@ class HomeworkController final : public Controller {
   assessment::HomeworkStore& store_ = homework_.store;
   AssignmentReading reading_{workspace_};
   bool page_shown_ = false;
-  bool hides_item_ = false;      ///< the last session's item must not be shown before its assignment has been read
   bool is_at_homework_ = false;  ///< its page or one of its items is shown
   bool waits_ = false;           ///< the last session's homework has not been reopened yet
   size_t explained_ = 0;         ///< the checkpoint question whose run was opened last
