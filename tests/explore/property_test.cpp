@@ -50,13 +50,13 @@ void check_replay(const scenario::Scenario& scenario, const explore::Search& sea
   }
 }
 
-/// Searches, and replays everything that is found.
+/// Searches, and replays each example that a user would be given.
 std::unique_ptr<explore::Search> search_and_replay(const scenario::Scenario& scenario, explore::Links links,
                                                    uint64_t states_max, Compared& compared) {
   auto search = std::make_unique<explore::Search>(scenario, explore::Limits{.worlds_max = states_max},
                                                   explore::Shortcuts{.links = links});
   while (search->advance(states_max)) continue;
-  for (const explore::Finding& finding : search->findings()) {
+  for (const explore::Finding& finding : play::playable_findings(*search, scenario)) {
     if (!finding.found) continue;
     CHECK(is_applicable(finding.property, scenario));
     check_replay(scenario, *search, finding, compared);
