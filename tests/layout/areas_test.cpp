@@ -250,6 +250,26 @@ TEST_CASE("a browser names a file without its folder") {
         "progress.json: moved to old.json, see b.json; /locks/data/x is a znode");
 }
 
+TEST_CASE("a notice of any length leaves the buttons of the top bar free") {
+  ReturningUser user;
+  user->open(course::built_in_file("L03"));
+  gui::View& view = user->app().view();
+  view.reading.chapter = "00-quick-path";
+  view.reading.document = "L03";
+  view.reading.followed_link = true;
+  user->settle();
+  const gui::Item* const exit = user->items().find("chapter/back");
+  REQUIRE(exit != nullptr);
+  const scene::Rect button = exit->rect;
+  for (std::string text = "Notice"; text.size() < 70; text += " word") {
+    user->perform(gui::cmd::ShowNotice{text});
+    const std::vector<gui::Line>& lines = user->items().lines();
+    const auto line = std::find_if(lines.begin(), lines.end(), [&](const gui::Line& one) { return one.text == text; });
+    REQUIRE(line != lines.end());
+    CHECK((line->rect.right() <= button.x || line->rect.y >= button.bottom()));
+  }
+}
+
 TEST_CASE("a notice of success is not shown as a warning") {
   ReturningUser user;
   user->perform(gui::cmd::ExportProgress{});

@@ -89,12 +89,14 @@ class KeysPanel {
 
 /// Where a short notice can hide the middle of a lesson's toolbar, which has no buttons, instead of the clients.
 std::optional<Rect> toolbar_room(const Frame& frame, scene::Size notice) {
-  constexpr float kFreeShare = 0.4f;
+  constexpr float kShareMax = 0.4f;
   if (frame.view.screen.kind != screen::Kind::kStop || frame.view.screen.is_free()) return std::nullopt;
-  const Rect toolbar = frame.model<stop::StopView*>()->panes().top;
-  if (notice.w > kFreeShare * toolbar.w || notice.h > toolbar.h) return std::nullopt;
-  return Rect{std::round(toolbar.center().x - notice.w / 2), std::round(toolbar.center().y - notice.h / 2), notice.w,
-              notice.h};
+  const stop::StopView& screen = *frame.model<stop::StopView*>();
+  const Rect toolbar = screen.panes().top;
+  const Rect room = screen.between_top_buttons();
+  if (notice.w > std::min(kShareMax * toolbar.w, room.w) || notice.h > toolbar.h) return std::nullopt;
+  const float left = std::max(room.x, std::min(toolbar.center().x - notice.w / 2, room.right() - notice.w));
+  return Rect{std::round(left), std::round(toolbar.center().y - notice.h / 2), notice.w, notice.h};
 }
 
 /// A message that goes away by itself. It is in the toolbar or above the clients, or in free play below the log.

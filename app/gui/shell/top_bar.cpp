@@ -124,8 +124,10 @@ void add_world_switch(const Frame& frame, Bar& bar) {
     frame.ask(cmd::SwitchWorld{});
 }
 
+bool shows_lesson(const Frame& frame) { return frame.document.has_steps() && frame.view.shown.id.empty(); }
+
 /// A phone has room for the first exit, as an arrow.
-void add_stop(const Frame& frame, Bar& bar, const stop::Content& content) {
+void add_stop_buttons(const Frame& frame, Bar& bar, const stop::Content& content) {
   const World world = frame.document.world();
   const bool can_run = world == World::kSimulated || world == World::kLive;
   const bool is_users_file =
@@ -133,16 +135,18 @@ void add_stop(const Frame& frame, Bar& bar, const stop::Content& content) {
   const bool is_users_run = is_users_file || frame.model<SandboxStatus>().shown;
   if (frame.view.screen.picture == screen::Picture::kFree && can_run && is_users_run && !frame.view.narrow)
     add_world_switch(frame, bar);
-  const bool is_lesson = frame.document.has_steps() && frame.view.shown.id.empty();
-  add_run_buttons(frame, bar, is_lesson || (is_users_file && world == World::kRecorded));
+  add_run_buttons(frame, bar, shows_lesson(frame) || (is_users_file && world == World::kRecorded));
   for (stop::Control exit : content.exits) {
     if (frame.view.narrow) exit.spec.tooltip = std::exchange(exit.spec.text, {});
     if (bar.add(frame.view.narrow ? Bar::kLeft : Bar::kRight, flat(exit.spec))) exit.run();
     if (frame.view.narrow) break;
   }
+}
+
+void add_stop_title(const Frame& frame, Bar& bar, const stop::Content& content) {
   if (!frame.view.narrow && content.title == frame.word("sandbox.title")) return;  // Its tab says that.
   // A phone has no room for the title, and without it a position on the path would look like a page number.
-  if (!(frame.view.narrow && is_lesson && follows_quick_path(frame))) bar.say(content.label, kStrongText);
+  if (!(frame.view.narrow && shows_lesson(frame) && follows_quick_path(frame))) bar.say(content.label, kStrongText);
   if (!frame.view.narrow) bar.say(content.title, kStrongText, "top/title");
 }
 
@@ -207,7 +211,7 @@ float draw_menu_button(const Frame& frame, scene::Rect room) {
 
 }  // namespace
 
-void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect rect) {
+scene::Rect draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect rect) {
   const View& view = frame.view;
   const Pane pane(frame.ui, {.id = "top", .rect = rect});
   draw_edge(frame.ui, rect, Edge::kBottom);
@@ -222,13 +226,17 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
   const ButtonSpec language = {"top/language", frame.words("gui.language_button"), "", frame.words("gui.language_tip")};
   bar.add(Bar::kRight, small_switch(language), cmd::ToggleLanguage{});
   if (content != nullptr) {
-    add_stop(frame, bar, *content);
-    return draw_progress_bar(frame, *content, rect, bar.rest());
+    add_stop_buttons(frame, bar, *content);
+    const scene::Rect between_buttons = bar.rest();
+    add_stop_title(frame, bar, *content);
+    draw_progress_bar(frame, *content, rect, bar.rest());
+    return between_buttons;
   }
   add_tools(frame, bar);
-  if (view.page == kHomePage) return;
+  if (view.page == kHomePage) return {};
   add_run_buttons(frame, bar, true);
   if (!is_page) add_title(frame, bar);
+  return {};
 }
 
 std::unique_ptr<Panel> top_bar() {

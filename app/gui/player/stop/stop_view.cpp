@@ -29,7 +29,7 @@ void StopView::draw(const gui::Frame& frame, Content content) {
   if (view.presenter.on()) {
     toolbars_.draw_presenter_strip(frame, usual_.over.w);
   } else {
-    toolbars_.draw_top_bar(frame, &content, usual_.top);
+    between_top_buttons_ = toolbars_.draw_top_bar(frame, &content, usual_.top);
   }
   if (frame.ui.on_phone() && view.course_open) return;  // The sidebar covers the rest.
   was_drawn_ = true;

@@ -13,7 +13,7 @@ namespace lockstep::stop {
 
 /// The bars around a stop. They offer features that the stop itself does not know.
 struct Toolbars {
-  void (*draw_top_bar)(const gui::Frame& frame, const Content* content, scene::Rect rect);
+  scene::Rect (*draw_top_bar)(const gui::Frame& frame, const Content* content, scene::Rect rect);
   void (*draw_presenter_strip)(const gui::Frame& frame, float width);
 };
 
@@ -32,6 +32,7 @@ class StopView {
   /// As the last draw() has placed them.
   const gui::Layout& panes() const { return arrangement_.panes; }
   const scene::Rect& back_button() const { return arrangement_.back; }
+  const scene::Rect& between_top_buttons() const { return between_top_buttons_; }
   const std::string& content_id() const { return id_; }
   float picture_px() const { return picture_px_; }
 
@@ -46,6 +47,7 @@ class StopView {
   Toolbars toolbars_;
   layout::TypeScale scale_;
   gui::Layout usual_;
+  scene::Rect between_top_buttons_;
   layout::Arrangement arrangement_;
   std::string arranged_;  // what `arrangement_` was made for
   std::string id_;        // of the content; empty if the last frame had none
